@@ -267,6 +267,9 @@ def check_pages(root):
 def check_citations(root):
     numbers = {page.name[:4] for page in root.glob('engine/docs/decisions/*.md')}
     for name in [*files(root), *root.glob('.github/*.md')]:
+        if name.name == 'rules_test.py':
+            continue
+
         text = name.read_text(errors='replace')
         for citation in CITATION.finditer(text):
             for number in sorted(set(re.findall(r'\d{4}', citation[0])) - numbers):

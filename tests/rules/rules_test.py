@@ -213,13 +213,11 @@ class Rules(unittest.TestCase):
         self.accepted('engine/wire/README.md', '[Notes](notes.md#notes)\n')
 
     def test_a_cited_decision_exists(self):
-        # The number is added here, because the rule also reads this file.
-        comment = '// Source: decisions 0001 and\n// {:04}.\n'.format
         self.write('engine/docs/decisions/0001-a.md', '')
-        self.write('engine/wire/a.cpp', comment(2))
+        self.write('engine/wire/a.cpp', '// Source: decisions 0001 and\n// 0002.\n')
         found = list(rules.check_citations(self.root))
         self.assertEqual(len(found), 1, found)
-        self.assertRegex(found[0], '^engine/wire/a.cpp:1: .* 0002 is not in')
+        self.assertRegex(found[0], '^engine/wire/a.cpp:1: decision 0002 is not in')
 
         self.write('engine/docs/decisions/0002-b.md', '')
         self.assertEqual(list(rules.check_citations(self.root)), [])
