@@ -191,6 +191,12 @@ def check_columns(path, code):
             )
 
 
+def check_clock(path, code):
+    if path.parts[0] == 'ui':
+        for match in re.finditer(r'QDateTime::current\w+', code):
+            yield source.line_of(code, match.start()), f'{match[0]}: use ui::wallMs(), which tests can set'
+
+
 def check_sizes(path, code):
     lines = source.code_lines(code)
     limit = OWN_LIMITS.get(str(path), LIMITS[path.suffix])
@@ -341,6 +347,7 @@ def check_file(root, path, text, table, sources):
         yield from check_braces(code)
         yield from assertions.violations(code)
         yield from check_columns(path, code)
+        yield from check_clock(path, code)
         yield from check_sizes(path, code)
 
 

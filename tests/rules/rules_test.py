@@ -56,7 +56,6 @@ class Rules(unittest.TestCase):
         for name, start, limit in (
             ('ui/a.cpp', '', 110),
             ('tests/A.java', '', 110),
-            ('tests/a.py', '', 110),
             ('CMakeLists.txt', '', 140),
             ('app/a', '#!/bin/sh\n', 140),
         ):
@@ -69,6 +68,9 @@ class Rules(unittest.TestCase):
         block = '"""\n' + 'x' * 111 + '\n"""\n'
         self.accepted('tests/A.java', block)
         self.refused('tests/A.java', block + 'x' * 111 + '\n' + block, 'A.java:4: a line of 111 columns')
+
+    def test_the_window_reads_its_own_clock(self):
+        self.refused('ui/a.cpp', 'auto now = QDateTime::currentDateTime();', 'use ui::wallMs')
 
     def test_nothing_imports_a_python_test(self):
         for statement in (

@@ -1,8 +1,8 @@
 #include "support/canvas_scenes.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/features/planning/planning_actions.h"
 
-#include <QDateTime>
 #include <QMouseEvent>
 #include <QSettings>
 
@@ -36,7 +36,7 @@ void showCanvasAgain(WindowFixture& f, const QString& topic = {}) {
 }
 
 void addCanvasTopics(WindowFixture& f, ScriptedSession& session) {
-    session.set_epoch(QDateTime::currentMSecsSinceEpoch());
+    session.set_epoch(ui::wallMs());
     session.replicate();
     session.add_topic("orders", 12, 8'204'113);
     session.add_topic("clicks", 100, 120'400);

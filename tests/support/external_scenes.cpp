@@ -1,11 +1,11 @@
 // The scenes of external clusters and their dialogs.
 
 #include "support/scenes.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/shell/external/msk_list_dialog.h"
 
 #include <QAbstractButton>
 #include <QComboBox>
-#include <QDateTime>
 
 using namespace Qt::StringLiterals;
 
@@ -73,8 +73,7 @@ void failedConnectionScene(WindowFixture& f) {
 void staleConnectionScene(WindowFixture& f) {
     productionCluster(f).go(u"topics"_s);
     f.contexts.session().external.data[api::DataKind::metadata] = {
-        api::Availability::failing, "No broker answered.", QDateTime::currentMSecsSinceEpoch() - 45'000,
-        2000};
+        api::Availability::failing, "No broker answered.", ui::wallMs() - 45'000, 2000};
     f.contexts.session().publish();
 }
 

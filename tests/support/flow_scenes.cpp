@@ -1,8 +1,8 @@
 #include "support/flow_scenes.h"
 
 #include "support/pipeline_scenes.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/group_lags.h"
-#include "ui/core/bridge/monotonic_time.h"
 #include "ui/features/dataflow/flow_view.h"
 #include "ui/features/pipelines/pipeline_monitor.h"
 

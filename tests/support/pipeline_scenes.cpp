@@ -1,7 +1,8 @@
 #include "support/pipeline_scenes.h"
 
+#include "ui/core/bridge/clock.h"
+
 #include <QAbstractButton>
-#include <QDateTime>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QTabWidget>
@@ -68,7 +69,7 @@ void emulatorScene(WindowFixture& f, const char* membersJson, const QString& pag
 void scriptPipelines(AccountScript& script) {
     const QString json = QString::fromUtf8(sample_pipelines_json)
                              .arg(fixedResponse(u"AdoptCluster"_s)["clusterArn"_L1].toString())
-                             .arg(QDateTime::currentMSecsSinceEpoch() + 40'000);
+                             .arg(ui::wallMs() + 40'000);
     script.responses[u"DescribePipelines"_s] = QJsonDocument::fromJson(json.toUtf8()).object();
 }
 

@@ -4,6 +4,7 @@
 #include "support/flow_scenes.h"
 #include "support/migration_scenes.h"
 #include "support/pipeline_scenes.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/style/language.h"
@@ -21,7 +22,6 @@
 
 #include <QAbstractButton>
 #include <QComboBox>
-#include <QDateTime>
 #include <QDialog>
 #include <QDir>
 #include <QFile>
@@ -47,7 +47,7 @@ using Fixture = WindowFixture;
 /// A stopped cluster whose clock is two minutes behind the system clock.
 ui::ClusterContext& stopped(Fixture& f) {
     ui::ClusterContext& cluster = f.open();
-    f.session().set_epoch(QDateTime::currentMSecsSinceEpoch() - 120'000);
+    f.session().set_epoch(ui::wallMs() - 120'000);
     return cluster;
 }
 

@@ -1,6 +1,6 @@
 #include "support/scripted_contexts.h"
 
-#include <QDateTime>
+#include "ui/core/bridge/clock.h"
 
 namespace support {
 
@@ -13,7 +13,7 @@ ScriptedExternalSession::ScriptedExternalSession(const api::Context& context,
     external.security_protocol = "SASL_SSL";
     external.sasl_mechanism = "SCRAM-SHA-512";
 
-    cluster.set_epoch(QDateTime::currentMSecsSinceEpoch() - 60'000);
+    cluster.set_epoch(ui::wallMs() - 60'000);
     cluster.replicate();
 }
 
@@ -22,8 +22,7 @@ void ScriptedExternalSession::connect() {
     external.kafka_version = external.uses_zookeeper ? "2.8" : "3.9";
     for (const api::DataKind kind :
          {metadata, offsets, log_sizes, topic_configs, groups, reassignments, quorum}) {
-        external.data[kind] = {
-            api::Availability::available, {}, QDateTime::currentMSecsSinceEpoch() - 2000, 60'000};
+        external.data[kind] = {api::Availability::available, {}, ui::wallMs() - 2000, 60'000};
     }
     cluster.submit(api::StartCluster{});
 }

@@ -1,10 +1,12 @@
 #pragma once
-// A main window over scripted sessions, with temporary settings and documents. UI thread.
+// A main window over scripted sessions, with temporary settings and documents, and a stopped clock.
+// UI thread.
 
 #include "support/scripted_account.h"
 #include "support/scripted_contexts.h"
 #include "support/scripted_migration.h"
 #include "support/scripted_session.h"
+#include "support/stopped_clock.h"
 #include "ui/core/style/theme.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/standard_panes.h"
@@ -62,6 +64,7 @@ public:
     /// The most recently created session that still exists.
     ScriptedSession& session() { return *sessions_.back(); }
     const std::vector<ScriptedSession*>& sessions() const { return sessions_; }
+    StoppedClock clock;
     ScriptedMigration migration;
     /// The documents that can be opened, by path. Other paths fail with `refusal`.
     std::map<QString, api::ClusterLayout> documents;

@@ -10,7 +10,6 @@
 #include "ui/shell/menus.h"
 #include "ui/shell/window_inspector.h"
 
-#include <QDateTime>
 #include <QDialog>
 #include <QLabel>
 #include <QMenu>
@@ -25,7 +24,7 @@ namespace {
 struct FaultInjectionFixture : support::WindowFixture {
     ui::ClusterContext& cluster = openRunning();
     FaultInjectionFixture() {
-        session().set_epoch(QDateTime::currentMSecsSinceEpoch());
+        session().set_epoch(ui::wallMs());
         session().replicate();
         session().add_topic("orders", 6, 60'000);
         settle();
@@ -276,3 +275,4 @@ private slots:
 
 RIPARIUM_TEST(BrokenClusterTest)
 #include "broken_cluster_test.moc"
+#include "ui/core/bridge/clock.h"

@@ -14,7 +14,6 @@
 #include "ui/shell/sidebar/sidebar.h"
 #include "ui/shell/window_inspector.h"
 
-#include <QDateTime>
 #include <QDialog>
 #include <QLabel>
 #include <QMenu>
@@ -30,7 +29,7 @@ namespace {
 struct TwoTopicFixture : support::WindowFixture {
     ui::ClusterContext& cluster = openRunning();
     TwoTopicFixture() {
-        session().set_epoch(QDateTime::currentMSecsSinceEpoch());
+        session().set_epoch(ui::wallMs());
         session().replicate();
         session().add_topic("orders", 6, 60'000);
         session().replicate(1);
@@ -207,3 +206,4 @@ private slots:
 
 RIPARIUM_TEST(FaultCountsTest)
 #include "fault_counts_test.moc"
+#include "ui/core/bridge/clock.h"

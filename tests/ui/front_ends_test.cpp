@@ -154,7 +154,7 @@ private slots:
             const api::ProduceRecord old{.topic = "orders",
                                          .partition = partition,
                                          .value = rig::bytes("{}"),
-                                         .timestamp_ms = QDateTime::currentMSecsSinceEpoch() - 600'000};
+                                         .timestamp_ms = ui::wallMs() - 600'000};
             ask(api::ProduceRecords{std::vector(10, old)});
         }
     }
@@ -284,3 +284,4 @@ private slots:
 
 RIPARIUM_TEST(FrontEndsTest)
 #include "front_ends_test.moc"
+#include "ui/core/bridge/clock.h"

@@ -1,8 +1,8 @@
 #include "rig.h"
 
+#include "support/stopped_clock.h"
 #include "support/test_program.h"
 #include "ui/core/bridge/group_lags.h"
-#include "ui/core/bridge/monotonic_time.h"
 #include "ui/features/applications/trend_delegate.h"
 #include "ui/features/dataflow/rising_lag.h"
 #include "ui/features/groups/lag_csv.h"
@@ -20,6 +20,10 @@ class GroupLagsTest : public QObject {
         cluster.bridge->drainNow();
     }
     static ui::GroupLags& lags(rig::Cluster& cluster) { return ui::GroupLags::of(*cluster.bridge); }
+    void updateAt(rig::Cluster& cluster, qint64 timeMs) {
+        clock_.advance(std::chrono::milliseconds(timeMs - ui::monotonicMs()));
+        lags(cluster).update();
+    }
     using Points = std::vector<std::pair<qint64, qint64>>;
     static Points line(rig::Cluster& cluster, qint64 since) {
         Points points;
@@ -27,6 +31,8 @@ class GroupLagsTest : public QObject {
             for (const ui::LagPoint& point : *found) points.emplace_back(point.timeMs - since, point.lag);
         return points;
     }
+
+    support::StoppedClock clock_;
 
 private slots:
     void the_csv_has_a_line_per_partition_and_leaves_unknown_values_empty() {
@@ -54,13 +60,13 @@ private slots:
     void lag_is_unchanged_without_a_new_report() {
         rig::Cluster cluster;
         lags(cluster);
-        const qint64 start = ui::monotonicMs() + 3'600'000; // Later than any timer sample.
+        const qint64 start = ui::monotonicMs();
 
         report(cluster, 1'000, 900);
-        lags(cluster).update(start);
-        lags(cluster).update(start + 1'000); // Too soon after the previous sample.
+        updateAt(cluster, start);
+        updateAt(cluster, start + 1'000); // Too soon after the previous sample.
         report(cluster, 1'500, 900);
-        lags(cluster).update(start + 6'000);
+        updateAt(cluster, start + 6'000);
 
         QCOMPARE(line(cluster, start), (Points{{0, 100}, {2'000, 100}, {4'000, 100}, {6'000, 600}}));
         const auto change = ui::GroupLags::trend(*lags(cluster).find("billing"));
@@ -68,18 +74,18 @@ private slots:
     }
     void slowly_growing_lag_shows_a_trend_but_a_first_commit_does_not() {
         rig::Cluster cluster;
-        const qint64 start = ui::monotonicMs() + 3'600'000;
+        const qint64 start = ui::monotonicMs();
 
         for (int step = 0; step < 20; ++step) {
             report(cluster, 100'000 + 10 * step, 0);
-            lags(cluster).update(start + 2'000 * step);
+            updateAt(cluster, start + 2'000 * step);
         }
         QCOMPARE(ui::trendArrow(lags(cluster).find("billing")), QStringLiteral("↗"));
 
         cluster.session->next.groups = {
             {"billing", "Stable", 1, {{"orders", 0, 0}, {"orders", 1, 0}, {"gone", 3, 7}}}};
         cluster.bridge->drainNow();
-        lags(cluster).update(start + 40'000);
+        updateAt(cluster, start + 40'000);
         QCOMPARE(ui::trendArrow(lags(cluster).find("billing")), QString());
     }
     void the_sawtooth_of_commits_is_steady_and_keeps_up() {
@@ -105,7 +111,7 @@ private slots:
     }
     void a_partition_that_goes_offline_does_not_look_like_falling_lag() {
         rig::Cluster cluster;
-        const qint64 start = ui::monotonicMs() + 3'600'000;
+        const qint64 start = ui::monotonicMs();
 
         api::PartitionRow second;
         second.key = {"gone", 3};
@@ -115,23 +121,23 @@ private slots:
         cluster.session->next.partitions = {second};
         cluster.bridge->drainNow();
         report(cluster, 100, 0);
-        lags(cluster).update(start);
+        updateAt(cluster, start);
         QCOMPARE(line(cluster, start), (Points{{0, 1'000}}));
 
         second.leader = -1;
         cluster.session->next.partitions = {second};
         cluster.bridge->drainNow();
-        lags(cluster).update(start + 2'000);
+        updateAt(cluster, start + 2'000);
         QCOMPARE(line(cluster, start), (Points{{2'000, 100}}));
     }
     void history_is_limited_to_its_window_and_removed_with_its_group() {
         rig::Cluster cluster;
         lags(cluster);
-        const qint64 start = ui::monotonicMs() + 3'600'000;
+        const qint64 start = ui::monotonicMs();
 
         report(cluster, 10, 0);
-        lags(cluster).update(start);
-        lags(cluster).update(start + 10 * ui::GroupLags::window_ms);
+        updateAt(cluster, start);
+        updateAt(cluster, start + 10 * ui::GroupLags::window_ms);
 
         const Points points = line(cluster, start);
         QCOMPARE(points.front().first, 9 * ui::GroupLags::window_ms);
@@ -139,7 +145,7 @@ private slots:
 
         cluster.session->next.removed_groups = {{"billing"}};
         cluster.bridge->drainNow();
-        lags(cluster).update(start + 11 * ui::GroupLags::window_ms);
+        updateAt(cluster, start + 11 * ui::GroupLags::window_ms);
         QVERIFY(!lags(cluster).find("billing"));
     }
 };

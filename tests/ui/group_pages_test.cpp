@@ -21,7 +21,6 @@
 #include "ui/features/groups/reset_group_dialog.h"
 
 #include <QComboBox>
-#include <QDateTime>
 #include <QLabel>
 #include <QLineEdit>
 
@@ -96,7 +95,7 @@ private slots:
         QTRY_VERIFY(!rig.sent<api::FindRecordTimes>().empty());
 
         api::RecordTimesResponse response;
-        response.times.push_back({{"orders", 0, 400}, QDateTime::currentMSecsSinceEpoch() - 600'000});
+        response.times.push_back({{"orders", 0, 400}, ui::wallMs() - 600'000});
         rig.answer(rig.sent<api::FindRecordTimes>().back().first, response);
         QCOMPARE(ui::groupStateCell(bridge, emptyGroup()).text, u"Empty, stopped"_s);
 
@@ -332,7 +331,7 @@ private slots:
         QCOMPARE(requests.size(), std::size_t{1});
         QCOMPARE(requests[0].second.places.size(), std::size_t{2});
 
-        const qint64 now = QDateTime::currentMSecsSinceEpoch();
+        const qint64 now = ui::wallMs();
         rig.answer(requests[0].first, api::RecordTimesResponse{{{{"orders", 0, 400}, now - 3'600'000}}});
         QCOMPARE(textAt(page, table, 0, 5), ui::format::durationMs(3'600'000));
         QCOMPARE(textAt(page, table, 1, 5), QString(ui::format::none)); // Unknown.
@@ -507,3 +506,4 @@ private slots:
 
 RIPARIUM_TEST(GroupPagesTest)
 #include "group_pages_test.moc"
+#include "ui/core/bridge/clock.h"

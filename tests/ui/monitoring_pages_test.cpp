@@ -143,10 +143,10 @@ private slots:
 
     void a_fault_is_shaded_named_once_and_leads_to_the_replay() {
         MonitoringFixture f(u"topics"_s);
-        f.session().set_epoch(QDateTime::currentMSecsSinceEpoch());
+        f.session().set_epoch(ui::wallMs());
         f.cluster.bridge().submit(api::CutAz{"b"});
         support::settle(f);
-        f.session().set_epoch(QDateTime::currentMSecsSinceEpoch());
+        f.session().set_epoch(ui::wallMs());
         f.cluster.bridge().submit(api::HealAz{"b"});
         support::settle(f);
 
@@ -502,7 +502,7 @@ private slots:
 
         f.session().feed().event(
             api::AlarmChanged{"lag", api::AlarmState::alarm, {"SumOffsetLag", 0, "", "billing"}, 12, true},
-            QDateTime::currentMSecsSinceEpoch());
+            ui::wallMs());
         QCOMPARE(f.select("alarms", 0).key().name(), u"under-min-isr"_s);
         QCOMPARE(notifications.value(0).value(1).toString(), u"Alarm lag: SumOffsetLag (billing) is 12"_s);
 
@@ -625,3 +625,4 @@ private slots:
 
 RIPARIUM_TEST(MonitoringPagesTest)
 #include "monitoring_pages_test.moc"
+#include "ui/core/bridge/clock.h"

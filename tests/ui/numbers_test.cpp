@@ -231,7 +231,7 @@ private slots:
         const QString expected = u"lag %1 of %2"_s.arg(lagOf(slowGroup_)).arg(acknowledged(orders_));
         QTRY_COMPARE(figures(), expected);
         reference_->cluster().go(u"dashboards"_s, {u"details"_s});
-        const qint64 start = QDateTime::currentSecsSinceEpoch() + 1;
+        const qint64 start = ui::wallMs() / 1000 + 1;
         QTRY_VERIFY(!chartedLag(slowGroup_, start).empty());
 
         QObject watcher;
@@ -245,7 +245,7 @@ private slots:
         QVERIFY(QTest::qWaitFor([&] { return succeeded.has_value(); }, long_wait_ms));
         QVERIFY(*succeeded);
         QCOMPARE(QStringList(seen.values()).join(u", "_s), expected);
-        const qint64 end = QDateTime::currentSecsSinceEpoch();
+        const qint64 end = ui::wallMs() / 1000;
         QTRY_VERIFY(!chartedLag(slowGroup_, end).empty());
         for (const double value : chartedLag(slowGroup_, start))
             QCOMPARE(std::llround(value), lagOf(slowGroup_));
@@ -254,3 +254,4 @@ private slots:
 
 RIPARIUM_TEST(NumbersTest)
 #include "numbers_test.moc"
+#include "ui/core/bridge/clock.h"

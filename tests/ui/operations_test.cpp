@@ -5,7 +5,6 @@
 #include "ui/core/panes/pane_registry.h"
 
 #include <QComboBox>
-#include <QDateTime>
 #include <QLabel>
 #include <QMenu>
 #include <QPushButton>
@@ -88,8 +87,7 @@ private slots:
         VERIFY_CONTAINS(f.visibleText(&f.window()),
                         u"Waiting until the cluster is healthy · 1 of 6 brokers done"_s);
 
-        row.maintenance =
-            api::MaintenanceProgress{2, 1, 6, false, QDateTime::currentMSecsSinceEpoch() + 90'500};
+        row.maintenance = api::MaintenanceProgress{2, 1, 6, false, ui::wallMs() + 90'500};
         f.session().feed().put(row);
         f.settle();
         VERIFY_CONTAINS(f.visibleText(&f.window()), u"Keeping broker 2 down for another"_s);
@@ -137,3 +135,4 @@ private slots:
 
 RIPARIUM_TEST(OperationsTest)
 #include "operations_test.moc"
+#include "ui/core/bridge/clock.h"

@@ -402,7 +402,7 @@ private slots:
     void records_of_another_day_show_their_date() {
         api::Record old = rig::record(0, 1, "a", "b"), fresh = rig::record(0, 2, "a", "b");
         old.timestamp_ms = 1;
-        fresh.timestamp_ms = QDateTime::currentMSecsSinceEpoch();
+        fresh.timestamp_ms = ui::wallMs();
         RecordsTabFixture tab({fresh});
 
         const auto shown = [&](int row) {
@@ -697,7 +697,7 @@ private slots:
 
     void headers_ages_and_dead_letters_have_columns() {
         api::Record record = rig::record(0, 1, "k", "v");
-        record.timestamp_ms = QDateTime::currentMSecsSinceEpoch() - 3 * 3'600'000;
+        record.timestamp_ms = ui::wallMs() - 3 * 3'600'000;
         record.headers = {{"attempt", std::vector<base::Byte>{0, 0, 1, 2}},
                           {"__connect.errors.topic", rig::bytes("payments")},
                           {"__connect.errors.exception.message", rig::bytes("Unknown currency")}};
@@ -928,3 +928,4 @@ private slots:
 
 RIPARIUM_TEST(RecordsTabTest)
 #include "records_tab_test.moc"
+#include "ui/core/bridge/clock.h"

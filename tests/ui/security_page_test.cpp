@@ -68,7 +68,7 @@ struct SecurityPageFixture : rig::Context {
     }
 
     void deny(const api::AccessRefused& denial) {
-        session->next.events = {{QDateTime::currentMSecsSinceEpoch(), denial}};
+        session->next.events = {{ui::wallMs(), denial}};
         drain();
     }
 
@@ -558,8 +558,7 @@ private slots:
         SecurityPageFixture rig;
         ui::AccessPage page(*rig.cluster);
         page.show();
-        rig.session->next.events = {
-            {QDateTime::currentMSecsSinceEpoch(), refusal(api::RefusalCause::acl_missing)}};
+        rig.session->next.events = {{ui::wallMs(), refusal(api::RefusalCause::acl_missing)}};
         rig.drain();
         rig.listAcls({});
 
@@ -902,3 +901,4 @@ private:
 
 RIPARIUM_TEST(SecurityPageTest)
 #include "security_page_test.moc"
+#include "ui/core/bridge/clock.h"

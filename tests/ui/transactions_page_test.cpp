@@ -8,7 +8,6 @@
 #include "ui/features/transactions/transactions_page.h"
 
 #include <QCheckBox>
-#include <QDateTime>
 #include <QDialog>
 #include <QLabel>
 
@@ -55,13 +54,7 @@ struct TransactionsPageFixture : rig::Context {
 };
 
 api::Transaction sampleOpenTransaction() {
-    return {"copy",
-            "Ongoing",
-            7,
-            3,
-            QDateTime::currentMSecsSinceEpoch() - 5'000,
-            60'000,
-            {{"orders", 0, 900, {}, 0}}};
+    return {"copy", "Ongoing", 7, 3, ui::wallMs() - 5'000, 60'000, {{"orders", 0, 900, {}, 0}}};
 }
 api::Transaction sampleCompletedTransaction() {
     return {"stock", "CompleteCommit", 8, 0, {}, 60'000, {}};
@@ -179,3 +172,4 @@ private slots:
 
 RIPARIUM_TEST(TransactionsPageTest)
 #include "transactions_page_test.moc"
+#include "ui/core/bridge/clock.h"

@@ -1,5 +1,6 @@
 #include "ui/shell/background.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/models/metric_text.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/style/state_labels.h"
@@ -7,7 +8,6 @@
 #include "ui/shell/window_group.h"
 
 #include <QApplication>
-#include <QDateTime>
 #include <chrono>
 
 namespace ui {
@@ -90,24 +90,23 @@ void Background::restoreWindow() {
 }
 
 void Background::notifyAboutAlarms(ClusterContext& cluster) {
-    connect(
-        &cluster.bridge(), &SessionBridge::eventsArrived, this,
-        [this, &cluster, since = QDateTime::currentMSecsSinceEpoch()](const std::vector<api::Event>& events) {
-            QStringList messages;
-            for (const api::Event& event : events) {
-                if (const auto* alarm = std::get_if<api::AlarmChanged>(&event.body);
-                    alarm && alarm->notify && (!cluster.bridge().isFullBatch() || event.time_ms >= since))
-                    messages << alarmMessage(*alarm);
-            }
-            if (messages.isEmpty()) return;
+    connect(&cluster.bridge(), &SessionBridge::eventsArrived, this,
+            [this, &cluster, since = wallMs()](const std::vector<api::Event>& events) {
+                QStringList messages;
+                for (const api::Event& event : events) {
+                    if (const auto* alarm = std::get_if<api::AlarmChanged>(&event.body);
+                        alarm && alarm->notify && (!cluster.bridge().isFullBatch() || event.time_ms >= since))
+                        messages << alarmMessage(*alarm);
+                }
+                if (messages.isEmpty()) return;
 
-            QApplication::alert(&window());
-            if (!hasTray()) return emit notificationNotShown(cluster.name(), messages.join(u'\n'));
+                QApplication::alert(&window());
+                if (!hasTray()) return emit notificationNotShown(cluster.name(), messages.join(u'\n'));
 
-            notifiedClusterKey_ = cluster.key();
-            icon_.show();
-            icon_.showMessage(cluster.name(), messages.join(u'\n'), QSystemTrayIcon::Warning);
-        });
+                notifiedClusterKey_ = cluster.key();
+                icon_.show();
+                icon_.showMessage(cluster.name(), messages.join(u'\n'), QSystemTrayIcon::Warning);
+            });
 }
 
 void Background::rebuildTrayMenu() {

@@ -3,12 +3,12 @@
 #include "api/commands/context_commands.h"
 #include "api/commands/security_commands.h"
 #include "api/rows/remote_store.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/temporary_folder.h"
 #include "ui/features/workspace/workspace_file.h"
 #include "ui/features/workspace/workspace_store.h"
 
 #include <QApplication>
-#include <QDateTime>
 #include <QDir>
 #include <QFileInfo>
 #include <QTimer>
@@ -372,9 +372,9 @@ ClusterContext* OpenClusters::addCluster(api::ClusterLayout layout, const QStrin
                                          const QString& dataDir) {
     auto session = shared_->factory.make(layout, document, dataDir);
     if (!isTemporaryFolder(dataDir)) {
-        shared_->recent.remember(
-            {document, QString::fromStdString(layout.name), dataDir, static_cast<int>(layout.azs.size()),
-             static_cast<int>(layout.broker_count()), QDateTime::currentMSecsSinceEpoch()});
+        shared_->recent.remember({document, QString::fromStdString(layout.name), dataDir,
+                                  static_cast<int>(layout.azs.size()),
+                                  static_cast<int>(layout.broker_count()), wallMs()});
     }
 
     auto owned = std::make_unique<ClusterContext>(document, std::move(layout), dataDir, std::move(session),

@@ -9,7 +9,6 @@
 #include "ui/features/replay/replay_text.h"
 #include "ui/rig.h"
 
-#include <QDateTime>
 #include <random>
 
 using namespace Qt::StringLiterals;
@@ -36,9 +35,7 @@ struct ReplayRig : rig::Cluster {
             session->next.partitions.push_back({{"orders", index}, leader, epoch, {2, 1, 3}, isr});
     }
 
-    void report(api::EventBody body) {
-        session->next.events.push_back({QDateTime::currentMSecsSinceEpoch(), std::move(body)});
-    }
+    void report(api::EventBody body) { session->next.events.push_back({ui::wallMs(), std::move(body)}); }
 
     void reportFailover() {
         for (int index = 0; index < count; ++index) {
@@ -87,7 +84,7 @@ private slots:
         it.replay.seek(0);
 
         ui::History& history = ui::History::of(*it.bridge);
-        const qint64 earlierMs = QDateTime::currentMSecsSinceEpoch() - 7'200'000;
+        const qint64 earlierMs = ui::wallMs() - 7'200'000;
         history.followClock(earlierMs);
         QVERIFY(it.replay.isLive());
         QCOMPARE(history.start() / ui::moments_per_ms, earlierMs);
@@ -301,3 +298,4 @@ private slots:
 
 RIPARIUM_TEST(ReplayTest)
 #include "replay_test.moc"
+#include "ui/core/bridge/clock.h"

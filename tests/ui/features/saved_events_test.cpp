@@ -5,7 +5,6 @@
 #include "ui/features/security/refusals.h"
 #include "ui/rig.h"
 
-#include <QDateTime>
 #include <QSettings>
 #include <QTemporaryDir>
 
@@ -18,7 +17,7 @@ private slots:
         QSettings::setDefaultFormat(QSettings::IniFormat);
         QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, settings.path());
 
-        const api::Event denied{QDateTime::currentMSecsSinceEpoch() - 3'600'000, api::AccessRefused{}};
+        const api::Event denied{ui::wallMs() - 3'600'000, api::AccessRefused{}};
         for (const std::size_t expected : {1U, 0U}) {
             rig::Cluster opened;
             ui::Refusals refusals(*opened.bridge);
@@ -41,3 +40,4 @@ private slots:
 
 RIPARIUM_TEST(SavedEventsTest)
 #include "saved_events_test.moc"
+#include "ui/core/bridge/clock.h"

@@ -1,7 +1,7 @@
 #include "ui/core/bridge/group_lags.h"
 
 #include "analysis/progress.h"
-#include "ui/core/bridge/monotonic_time.h"
+#include "ui/core/bridge/clock.h"
 
 #include <algorithm>
 #include <numeric>
@@ -20,7 +20,7 @@ GroupLags& GroupLags::of(SessionBridge& bridge) {
 
 GroupLags::GroupLags(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge) {
     timer_.setSingleShot(true);
-    connect(&timer_, &QTimer::timeout, this, [this] { update(monotonicMs()); });
+    connect(&timer_, &QTimer::timeout, this, &GroupLags::update);
 
     connect(&bridge, &SessionBridge::reset, this, [this] {
         seriesByGroup_.clear();
@@ -42,7 +42,8 @@ void GroupLags::updateSoon() {
     timer_.start(static_cast<int>(std::clamp<qint64>(due, 0, interval_ms)));
 }
 
-void GroupLags::update(qint64 nowMs) {
+void GroupLags::update() {
+    const qint64 nowMs = monotonicMs();
     if (nowMs < lastUpdateMs_ + interval_ms) return;
     lastUpdateMs_ = nowMs;
     const auto& groups = bridge_.groups();

@@ -21,8 +21,8 @@ public:
 
     /// The points, oldest first, or null for an unknown group. Call update() first to extend them to now.
     const Line* find(const std::string& group) const;
-    /// Extends every series to `nowMs`, at most once every two seconds.
-    void update(qint64 nowMs);
+    /// Extends every series to now, at most once every two seconds.
+    void update();
     /// The mean lag of the newer half minus that of the older half; nullopt if the series is too short.
     static std::optional<qint64> trend(const Line& line);
     api::CommitRates& commitRates() { return commitRates_; }

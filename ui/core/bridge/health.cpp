@@ -1,8 +1,8 @@
 #include "ui/core/bridge/health.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/run_in_pool.h"
 
-#include <QDateTime>
 #include <bit>
 #include <chrono>
 
@@ -17,8 +17,7 @@ namespace {
 std::size_t practiceFingerprint(const api::RowStore& rows, const api::Reach& reach) {
     constexpr qint64 periodS = 300;
     const api::ClusterRow& cluster = rows.cluster;
-    std::size_t hash = qHashMulti(0, QDateTime::currentSecsSinceEpoch() / periodS,
-                                  cluster.recommended_partitions.value_or(0),
+    std::size_t hash = qHashMulti(0, wallMs() / 1000 / periodS, cluster.recommended_partitions.value_or(0),
                                   int{cluster.external && cluster.external->production});
 
     for (const auto& [key, broker] : rows.brokers) {
@@ -121,7 +120,7 @@ const api::StalledGroup* Health::stalledGroup(const std::string& id) const {
 void Health::watchGroups() {
     if (bridge_.cluster().state != api::ClusterState::running || looksUpRecords_) return;
 
-    groupWatch_.observe(bridge_.rows(), clients_, QDateTime::currentMSecsSinceEpoch());
+    groupWatch_.observe(bridge_.rows(), clients_, wallMs());
     lookUpRecords();
 }
 

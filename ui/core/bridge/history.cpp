@@ -1,8 +1,8 @@
 #include "ui/core/bridge/history.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/data_status.h"
 
-#include <QDateTime>
 #include <algorithm>
 #include <numeric>
 
@@ -44,8 +44,7 @@ History& History::of(SessionBridge& bridge) {
     return *new History(bridge);
 }
 
-History::History(SessionBridge& bridge)
-    : QObject(&bridge), bridge_(bridge), openedMs_(QDateTime::currentMSecsSinceEpoch()) {
+History::History(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge), openedMs_(wallMs()) {
     sampleTimer_.setSingleShot(true);
     sampleTimer_.setInterval(1000);
     connect(&sampleTimer_, &QTimer::timeout, this, &History::sample);
@@ -95,7 +94,7 @@ History::EventPosition History::positionOf(quint64 number) const {
 }
 
 Moment History::present() const {
-    return std::max<Moment>(latest_, QDateTime::currentMSecsSinceEpoch() * moments_per_ms);
+    return std::max<Moment>(latest_, wallMs() * moments_per_ms);
 }
 
 void History::seek(PastRows& past, Moment moment) const {
@@ -107,7 +106,7 @@ void History::seek(PastRows& past, Moment moment) const {
 
 /// The order holds even if the clock is set back, or if the cluster's machine has another time.
 Moment History::nextMoment(qint64 timeMs) {
-    const qint64 plausibleMs = std::clamp<qint64>(timeMs, 0, QDateTime::currentMSecsSinceEpoch());
+    const qint64 plausibleMs = std::clamp<qint64>(timeMs, 0, wallMs());
     latest_ = std::max<Moment>(latest_ + 1, plausibleMs * moments_per_ms);
     return latest_;
 }
@@ -121,7 +120,7 @@ void History::touch(const std::vector<api::PartitionKey>& keys) {
 }
 
 void History::onEvents(const std::vector<api::Event>& events, quint64 dropped) {
-    followClock(QDateTime::currentMSecsSinceEpoch());
+    followClock(wallMs());
     dropped_ += dropped;
 
     // The events lead from the previous rows to these only if none is missing. A poll sees no order at all.
@@ -154,7 +153,7 @@ History::EventPosition History::record(const api::Event& event) {
     if (isShown) return {moment, steps_.add(event, moment, rows_)};
 
     constexpr qint64 max_row_delay_ms = 1000;
-    const bool isRecent = std::abs(QDateTime::currentMSecsSinceEpoch() - event.time_ms) < max_row_delay_ms;
+    const bool isRecent = std::abs(wallMs() - event.time_ms) < max_row_delay_ms;
     if (isRecent && std::holds_alternative<api::TopicCreated>(event.body)) earlyEvents_.push_back(event);
     return {moment, 0};
 }
@@ -176,7 +175,7 @@ void History::keep(const api::Event& event, const EventPosition& position) {
 }
 
 void History::onDrained() {
-    followClock(QDateTime::currentMSecsSinceEpoch());
+    followClock(wallMs());
     for (const api::Event& event : std::exchange(earlyEvents_, {})) record(event);
     recordTouchedRows();
     recordFaultPeriod(isInFaultPeriod(bridge_.rows()));
@@ -187,7 +186,7 @@ void History::onDrained() {
 
 void History::recordTouchedRows() {
     const api::RowStore& live = bridge_.rows();
-    const Moment moment = nextMoment(QDateTime::currentMSecsSinceEpoch());
+    const Moment moment = nextMoment(wallMs());
     const Touched touched = std::exchange(touched_, {});
 
     rows_.recordNodes(live, moment, RecordedRows::Measurements::ignored);
@@ -214,7 +213,7 @@ void History::recordFaultPeriod(bool isFaulty) {
 }
 
 void History::sample() {
-    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+    const qint64 nowMs = wallMs();
     rows_.recordNodes(bridge_.rows(), nextMoment(nowMs), RecordedRows::Measurements::sampled);
     logs_.sample(bridge_.rows(), latest_, shownTopic_);
     throughput_.push_back({latest_ / moments_per_ms, totalBytesIn(bridge_.rows(), nowMs)});

@@ -1,5 +1,6 @@
 #include "ui/core/editors/time_edit.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/style/theme.h"
 
 #include <QRegularExpression>
@@ -59,7 +60,7 @@ std::optional<qint64> TimeEdit::parse(const QString& typed, const QDateTime& now
 }
 
 std::optional<qint64> TimeEdit::timeMs() const {
-    return parse(text(), QDateTime::currentDateTime().toTimeSpec(zone_));
+    return parse(text(), QDateTime::fromMSecsSinceEpoch(wallMs(), zone_));
 }
 
 void TimeEdit::setTimeMs(qint64 timeMs) {

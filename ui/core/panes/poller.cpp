@@ -1,5 +1,6 @@
 #include "ui/core/panes/poller.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/widgets/banner.h"
 
@@ -52,7 +53,7 @@ void Poller::onResponse(const api::ResponseBody& response) {
 
     errorMessage_.clear();
     hasResponse_ = true;
-    lastResponseAt_ = QDateTime::currentDateTime();
+    lastResponseAt_ = QDateTime::fromMSecsSinceEpoch(wallMs());
 
     if (staleDataBanner_) staleDataBanner_->hide();
     emit responseReceived(response);

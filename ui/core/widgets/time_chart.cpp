@@ -1,5 +1,6 @@
 #include "ui/core/widgets/time_chart.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/tabular.h"
@@ -290,7 +291,7 @@ CursorReadout TimeChart::readout() const {
     });
 
     const qint64 time = crosshair_.value_or(until());
-    CursorReadout result{format::timeWithDate(time * 1000, QDateTime::currentMSecsSinceEpoch()).chopped(4)};
+    CursorReadout result{format::timeWithDate(time * 1000, wallMs()).chopped(4)};
     for (const TimeSeries* series : drawn)
         result.rows.push_back({chartSeriesPen(series->colour), series->name, valueOf(*series)});
 

@@ -1,6 +1,7 @@
 #include "ui/features/applications/application_inspector.h"
 
 #include "analysis/text/application_text.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/translated.h"
@@ -10,8 +11,6 @@
 #include "ui/features/dataflow/flow_stages.h"
 #include "ui/features/groups/group_page_text.h"
 #include "ui/features/topics/create_topic_dialog.h"
-
-#include <QDateTime>
 
 namespace ui {
 
@@ -98,7 +97,7 @@ FactList::Facts factsOfClient(const api::Client& client, const api::Reach& reach
     for (const std::int32_t id : client.brokers)
         (reach.is_reachable(id) ? reachable : unreachable).push_back(id);
 
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const qint64 now = wallMs();
     const bool isConnected = !client.brokers.empty();
     const auto textIf = [](bool applies, const QString& text) { return applies ? text : QString(); };
 

@@ -1,9 +1,9 @@
 #include "ui/features/applications/applications_page.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
-#include "ui/core/bridge/monotonic_time.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/features/applications/application_inspector.h"
@@ -282,7 +282,7 @@ void ApplicationsPage::refresh() {
     if (!isVisible()) return;
 
     SessionBridge& bridge = cluster_.bridge();
-    GroupLags::of(bridge).update(monotonicMs());
+    GroupLags::of(bridge).update();
     Applications listed = cluster_.isRunning() ? listApplications(bridge, groups_) : Applications();
     removeHiddenGroups(bridge, listed);
     keepClientKinds(listed, applications_);
@@ -301,7 +301,7 @@ QString ApplicationsPage::listWarning() const {
 
     const auto& external = cluster_.bridge().cluster().external;
     const std::vector kinds{api::DataKind::metadata, api::DataKind::groups, api::DataKind::offsets};
-    const bool isStale = external && dataAge(*external, kinds, QDateTime::currentMSecsSinceEpoch()).isStale;
+    const bool isStale = external && dataAge(*external, kinds, wallMs()).isStale;
     return isStale ? tr("The offsets are out of date.") : QString();
 }
 

@@ -1,6 +1,6 @@
 #include "ui/features/brokers/disk_outlook.h"
 
-#include "ui/core/bridge/monotonic_time.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/style/format.h"
 
 namespace ui {

@@ -1,6 +1,7 @@
 #include "ui/features/configuration/config_editor.h"
 
 #include "api/commands/destructive_configs.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/editors/open_editors.h"
 #include "ui/core/models/column_id.h"
 #include "ui/core/models/event_text.h"
@@ -207,7 +208,7 @@ void ConfigEditor::load() {
     cluster_.bridge().submit(api::DescribeConfig{resource_}, this, [this](const api::ResponseBody& response) {
         if (const auto* config = response.get_if<api::ConfigResponse>()) {
             model_.setEntries(config->entries);
-            setProperty("loadedAtMs", QDateTime::currentMSecsSinceEpoch());
+            setProperty("loadedAtMs", wallMs());
             fillCategories();
             if (!current().isValid()) table_->setCurrentIndex(filter_.index(0, ConfigModel::value));
         } else if (const auto* failed = response.get_if<api::Failed>()) {

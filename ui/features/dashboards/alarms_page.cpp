@@ -2,6 +2,7 @@
 
 #include "base/enum_names.h"
 #include "metrics/alarms.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/models/metric_text.h"
 #include "ui/features/dashboards/alarm_dialog.h"
 #include "ui/features/dashboards/missing_metric.h"
@@ -134,11 +135,10 @@ void AlarmsPage::refresh() {
         if (!alarm.command.empty()) actions << tr("command");
         if (!alarm.webhook.empty()) actions << tr("webhook");
 
-        const LineCell since =
-            it.since_ms == 0
-                ? LineCell{QString(format::none), 0}
-                : LineCell{format::relativeTime(it.since_ms, QDateTime::currentMSecsSinceEpoch()),
-                           qint64{it.since_ms}, format::absoluteTime(it.since_ms)};
+        const LineCell since = it.since_ms == 0
+                                   ? LineCell{QString(format::none), 0}
+                                   : LineCell{format::relativeTime(it.since_ms, wallMs()),
+                                              qint64{it.since_ms}, format::absoluteTime(it.since_ms)};
 
         Line line(qt(alarm.name));
         line[AlarmColumn::state] = {qt(base::name_of_enum(metrics::state_words, it.state)),

@@ -1,11 +1,11 @@
 #include "ui/features/dashboards/chart_faults.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/replay.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
-#include <QDateTime>
 
 namespace ui {
 
@@ -46,7 +46,7 @@ bool faultOverlaps(const ChartFault& fault, qint64 fromMs, qint64 untilMs) {
 
 std::vector<ChartFault> faultsBetween(SessionBridge& bridge, qint64 fromMs, qint64 untilMs) {
     const History& history = History::of(bridge);
-    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+    const qint64 nowMs = wallMs();
 
     std::vector<ChartFault> faults;
     for (const auto& [key, fault] : bridge.rows().faults)

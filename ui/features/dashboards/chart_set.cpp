@@ -2,6 +2,7 @@
 
 #include "base/enum_names.h"
 #include "metrics/external_metrics.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/metric_text.h"
@@ -10,7 +11,6 @@
 #include "ui/features/dashboards/chart_faults.h"
 #include "ui/features/dashboards/missing_metric.h"
 
-#include <QDateTime>
 #include <QEvent>
 
 namespace ui {
@@ -133,7 +133,7 @@ int ChartSet::step() const {
 void ChartSet::poll() {
     if (!page_.isVisible() || page_.window()->isMinimized() || entries_.empty()) return;
 
-    const qint64 until = range_.until == 0 ? QDateTime::currentSecsSinceEpoch() : range_.until;
+    const qint64 until = range_.until == 0 ? wallMs() / 1000 : range_.until;
     faults_ = faultsBetween(cluster_.bridge(), (until - range_.span) * 1000, (until + 1) * 1000);
 
     pendingUpdates_.clear();

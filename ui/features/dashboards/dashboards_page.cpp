@@ -2,6 +2,7 @@
 
 #include "base/enum_names.h"
 #include "metrics/exposition.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/metric_text.h"
 #include "ui/core/panes/dialog_frame.h"
@@ -90,7 +91,7 @@ void DashboardsPage::resizeEvent(QResizeEvent* event) {
 }
 
 void DashboardsPage::setPaused(bool paused) {
-    charts_->setRange({.until = paused ? QDateTime::currentSecsSinceEpoch() - 1 : 0});
+    charts_->setRange({.until = paused ? wallMs() / 1000 - 1 : 0});
     applyRange();
 }
 

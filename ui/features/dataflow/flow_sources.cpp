@@ -1,10 +1,10 @@
 #include "ui/features/dataflow/flow_sources.h"
 
 #include "analysis/progress.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/group_lags.h"
 #include "ui/core/bridge/health.h"
-#include "ui/core/bridge/monotonic_time.h"
 #include "ui/core/style/format.h"
 #include "ui/features/dataflow/rising_lag.h"
 
@@ -58,7 +58,7 @@ std::map<std::string, FlowGroup> FlowSources::groups() {
     const qint64 now = monotonicMs();
     const bool knowsLag = isKnown(bridge.cluster(), api::DataKind::offsets);
     GroupLags& lags = GroupLags::of(bridge);
-    lags.update(now);
+    lags.update();
 
     std::map<std::string, FlowGroup> all;
     for (const auto& [key, row] : bridge.groups()) {

@@ -2,6 +2,7 @@
 
 #include "analysis/group_outcome.h"
 #include "analysis/progress.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/models/group_text.h"
 #include "ui/features/dashboards/chart_set.h"
 #include "ui/features/groups/group_page_text.h"
@@ -186,7 +187,7 @@ LineCell GroupPartitionsTab::timeLagCell(const api::PartitionKey& key, std::opti
     }
 
     // Round to seconds, because it is polled every two seconds.
-    const qint64 behind = std::max<qint64>(0, QDateTime::currentMSecsSinceEpoch() - *next->second.timeMs);
+    const qint64 behind = std::max<qint64>(0, wallMs() - *next->second.timeMs);
     return {format::durationMs(behind < 1000 ? behind : behind / 1000 * 1000), behind, how};
 }
 
@@ -236,7 +237,7 @@ std::optional<qint64> GroupPartitionsTab::behindMs() const {
     }
 
     if (!oldest) return std::nullopt;
-    return std::max<qint64>(0, QDateTime::currentMSecsSinceEpoch() - *oldest);
+    return std::max<qint64>(0, wallMs() - *oldest);
 }
 
 bool GroupPartitionsTab::isTimeLagPartial() const {

@@ -1,5 +1,6 @@
 #include "ui/features/groups/rebalances_tab.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/history.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/group_text.h"
@@ -74,7 +75,7 @@ void RebalancesTab::onEventsAppended(int eventCount) {
 
 void RebalancesTab::refresh() {
     const History& history = History::of(cluster_.bridge());
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const qint64 now = wallMs();
     std::vector<Line> lines;
     for (std::size_t i = history.events().size(); i > 0 && lines.size() < max_rebalance_rows; --i) {
         const api::Event& event = history.events()[i - 1];
@@ -109,8 +110,7 @@ void RebalancesTab::showCurrent() {
 
     const api::Event& event = history.events()[at];
     const auto* rebalance = std::get_if<api::GroupRebalanced>(&event.body);
-    detail_->setHeading(format::timeWithDate(event.time_ms, QDateTime::currentMSecsSinceEpoch()),
-                        eventMessage(event));
+    detail_->setHeading(format::timeWithDate(event.time_ms, wallMs()), eventMessage(event));
     diagram_->setVisible(rebalance != nullptr);
 
     if (!rebalance) {

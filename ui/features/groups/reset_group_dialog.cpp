@@ -1,6 +1,7 @@
 #include "ui/features/groups/reset_group_dialog.h"
 
 #include "analysis/progress.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/editors/time_edit.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
@@ -38,7 +39,7 @@ ResetGroupDialog::ResetGroupDialog(ClusterContext& cluster, api::Group group, QW
                                           tr("Timestamp"), tr("Copy from group")}));
     offset_ = form().addLine(tr("Offset"), u"0"_s);
     time_ = form().add(tr("Time"), new TimeEdit(this));
-    time_->setTimeMs(QDateTime::currentMSecsSinceEpoch() / 1000 * 1000 - 3'600'000);
+    time_->setTimeMs(wallMs() / 1000 * 1000 - 3'600'000);
     sourceGroupCombo_ = form().add(tr("Group to copy from"), new QComboBox);
 
     buildTable();

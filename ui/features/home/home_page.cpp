@@ -1,8 +1,8 @@
 #include "ui/features/home/home_page.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
-#include "ui/core/bridge/monotonic_time.h"
 #include "ui/core/bridge/polling_focus.h"
 #include "ui/core/bridge/replay.h"
 #include "ui/features/brokers/node_inspector.h"

@@ -1,5 +1,6 @@
 #include "ui/features/inspector/log_segments_page.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/event_text.h"
 
@@ -50,7 +51,7 @@ LineCell segmentStateCell(const api::SegmentFile& segment, bool isLast, bool isT
 
 LineCell segmentTimeCell(qint64 ms) {
     if (ms < 0) return countCell(ms);
-    return {format::timeWithDate(ms, QDateTime::currentMSecsSinceEpoch()), ms, format::absoluteTime(ms)};
+    return {format::timeWithDate(ms, wallMs()), ms, format::absoluteTime(ms)};
 }
 
 } // namespace

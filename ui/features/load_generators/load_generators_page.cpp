@@ -1,6 +1,7 @@
 #include "ui/features/load_generators/load_generators_page.h"
 
 #include "analysis/progress.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/style/state_labels.h"
@@ -202,7 +203,7 @@ void LoadGeneratorsPage::refreshDetail() {
     detail_->setHeading(qt(row->name), generatorWorkloadText(*row) + u" · "_s + generatorSettingsText(*row));
     updateActionButtons(*row);
     countersLabel_->setText(generatorCountersText(cluster_.bridge().rows(), *row));
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const qint64 now = wallMs();
     std::vector<Line> lines;
     for (const api::LoadGeneratorError& error : row->errors) {
         const QString last = format::relativeTime(error.last_ms, now);
@@ -238,7 +239,7 @@ void LoadGeneratorsPage::runAction(const QString& action) {
 
 void LoadGeneratorsPage::showTrace() {
     const api::LoadGeneratorRow* row = current();
-    if (row) rateChart_->show(row->id, QDateTime::currentMSecsSinceEpoch());
+    if (row) rateChart_->show(row->id, wallMs());
 }
 
 } // namespace ui

@@ -1,5 +1,7 @@
 #include "ui/features/msk/account_page.h"
 
+#include "ui/core/bridge/clock.h"
+
 #include <QFormLayout>
 #include <QHeaderView>
 #include <QRegularExpression>
@@ -122,7 +124,7 @@ QString valueText(const base::Json& value) {
 }
 
 LineCell timeCell(qint64 ms) {
-    return {format::relativeTime(ms, QDateTime::currentMSecsSinceEpoch()), ms, format::absoluteTime(ms)};
+    return {format::relativeTime(ms, wallMs()), ms, format::absoluteTime(ms)};
 }
 
 QString moneyText(const aws::Member<double>& dollars) {

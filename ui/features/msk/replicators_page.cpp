@@ -1,9 +1,9 @@
 #include "ui/features/msk/replicators_page.h"
 
 #include "aws/types/monitoring.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/panes/reasons.h"
 
-#include <QDateTime>
 #include <boost/json/value_from.hpp>
 
 namespace ui {
@@ -22,7 +22,7 @@ LineCell replicatorClusterCell(const ReplicatorDescription& replicator, const QS
 }
 
 aws::monitoring::GetMetricStatistics messageLagQuery(const QString& replicatorName) {
-    const qint64 now = QDateTime::currentSecsSinceEpoch() * 1000;
+    const qint64 now = wallMs() / 1000 * 1000;
     return {.namespace_ = "AWS/Kafka",
             .metric_name = "MessageLag",
             .dimensions =

@@ -1,13 +1,12 @@
 #include "ui/features/pipelines/pipeline_detail.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/features/components/log_view.h"
 #include "ui/features/msk/account_page.h"
 #include "ui/features/pipelines/batch_dialog.h"
 #include "ui/features/pipelines/pipeline_dialogs.h"
 #include "ui/features/pipelines/pipeline_monitor.h"
 #include "ui/features/pipelines/pipeline_requests.h"
-
-#include <QDateTime>
 
 namespace ui {
 
@@ -108,9 +107,7 @@ void PipelineDetail::setPipeline(const PipelineStatus& pipeline) {
 
     setOptionalText(problem_, qt(pipeline.problem));
     setOptionalText(fix_, qt(pipeline.fix));
-    setOptionalText(buffer_, pipeline.is_mapping()
-                                 ? QString()
-                                 : bufferText(pipeline, QDateTime::currentMSecsSinceEpoch()));
+    setOptionalText(buffer_, pipeline.is_mapping() ? QString() : bufferText(pipeline, wallMs()));
 
     QStringList log;
     for (const auto& line : pipeline.log) log << format::clockTime(line.time) + u"  "_s + qt(line.text);

@@ -1,5 +1,6 @@
 #include "ui/features/pipelines/pipeline_dialogs.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/editors/code_edit.h"
 #include "ui/core/editors/time_edit.h"
 #include "ui/core/panes/dialog_frame.h"
@@ -100,7 +101,7 @@ private:
                                                        {tr("At timestamp"), u"AT_TIMESTAMP"_s}}),
             "startingPosition");
         time_ = withName(rows_->add(tr("Timestamp"), new TimeEdit(this)), "startingTime");
-        time_->setTimeMs(QDateTime::currentSecsSinceEpoch() * 1000);
+        time_->setTimeMs(wallMs() / 1000 * 1000);
         rows_->onChange([this, rows = rows_] { rows->setFieldVisible(time_, startsAtTime()); });
     }
     void addBatchingTab(const MappingForm& initial) {

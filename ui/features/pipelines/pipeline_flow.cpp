@@ -1,5 +1,6 @@
 #include "ui/features/pipelines/pipeline_flow.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/style/format.h"
 #include "ui/features/msk/replicator_dialog.h"
 #include "ui/features/msk/replicators_page.h"
@@ -86,8 +87,7 @@ public:
     void addTo(FlowInputs& inputs) const override {
         const PipelineMonitor& monitor = PipelineMonitor::of(cluster_);
         for (const PipelineStatus& it : monitor.pipelines()) {
-            if (!it.source.empty())
-                inputs.stages.push_back(pipelineStage(it, QDateTime::currentMSecsSinceEpoch()));
+            if (!it.source.empty()) inputs.stages.push_back(pipelineStage(it, wallMs()));
         }
 
         if (replicators_.empty() || monitor.clusterArn().isEmpty()) return;

@@ -2,8 +2,7 @@
 
 #include "analysis/replica_counts.h"
 #include "api/commands/plan_commands.h"
-
-#include <QDateTime>
+#include "ui/core/bridge/clock.h"
 
 namespace ui {
 
@@ -12,8 +11,7 @@ PlanActivity& PlanActivity::of(SessionBridge& bridge) {
     return *new PlanActivity(bridge);
 }
 
-PlanActivity::PlanActivity(SessionBridge& bridge)
-    : QObject(&bridge), bridge_(bridge), createdMs_(QDateTime::currentMSecsSinceEpoch()) {
+PlanActivity::PlanActivity(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge), createdMs_(wallMs()) {
     refreshTimer_.setSingleShot(true);
     refreshTimer_.setInterval(std::chrono::milliseconds(500));
     connect(&refreshTimer_, &QTimer::timeout, this, &PlanActivity::refresh);

@@ -5,6 +5,7 @@
 #include "api/commands/security_commands.h"
 #include "api/rows/layout.h"
 #include "api/rows/schema_registry_row.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/replay.h"
 #include "ui/core/models/event_text.h"
@@ -25,7 +26,6 @@
 #include "ui/features/problems/practice_entries.h"
 #include "ui/features/topics/create_topic_dialog.h"
 
-#include <QDateTime>
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -96,8 +96,8 @@ void runPlanAction(ClusterContext& cluster, const QString& id, QWidget* window) 
 
 bool isHealthUnknown(const ClusterContext& cluster) {
     const SessionBridge& bridge = cluster.bridge();
-    return cluster.isExternal() && (api::is_health_data_missing(bridge.rows()) ||
-                                    isMetadataStale(bridge.cluster(), QDateTime::currentMSecsSinceEpoch()));
+    return cluster.isExternal() &&
+           (api::is_health_data_missing(bridge.rows()) || isMetadataStale(bridge.cluster(), wallMs()));
 }
 
 int currentProblemCount(const ClusterContext& cluster) {
@@ -313,7 +313,7 @@ void ProblemsPane::refreshMaintenance() {
     QString text = (isController ? tr("Restarting controller %1") : tr("Restarting broker %1")).arg(broker);
     if (now->waiting_for_isr) text = tr("Waiting until the cluster is healthy");
     if (now->down_until_ms) {
-        const qint64 left = std::max<qint64>(0, *now->down_until_ms - QDateTime::currentMSecsSinceEpoch());
+        const qint64 left = std::max<qint64>(0, *now->down_until_ms - wallMs());
         text =
             tr("Keeping broker %1 down for another %2").arg(broker, format::durationMs(left / 1000 * 1000));
     }
@@ -325,7 +325,7 @@ void ProblemsPane::refreshMaintenance() {
 std::vector<ProblemEntry> ProblemsPane::entries() const {
     const Health& health = Health::of(cluster_.bridge());
     const api::RowStore& rows = cluster_.bridge().rows();
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const qint64 now = wallMs();
 
     std::vector<ProblemEntry> all;
     for (const api::Problem& problem : health.problems()) {

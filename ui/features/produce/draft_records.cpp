@@ -1,8 +1,7 @@
 #include "ui/features/produce/draft_records.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/style/format.h"
-
-#include <QDateTime>
 
 namespace ui {
 namespace {
@@ -131,7 +130,7 @@ DraftRenderer::Result DraftRenderer::render(const serde::TemplateInput& input) c
 
 DraftRenderer::Result DraftRenderer::preview() const {
     base::Rng rng = base::Rng::from_system();
-    return render({nextSequence_, QDateTime::currentMSecsSinceEpoch(), rng});
+    return render({nextSequence_, wallMs(), rng});
 }
 
 std::int64_t producedSize(const api::ProduceRecord& record) {

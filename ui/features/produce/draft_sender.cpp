@@ -1,12 +1,12 @@
 #include "ui/features/produce/draft_sender.h"
 
 #include "analysis/partition_state.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/style/format.h"
 #include "ui/features/produce/produce_history.h"
 #include "ui/features/produce/sending.h"
 
-#include <QDateTime>
 #include <QWidget>
 
 namespace ui {
@@ -19,8 +19,7 @@ public:
 
     QString next(std::vector<api::ProduceRecord>& into, std::size_t limit) override {
         for (std::int64_t size = 0; done_ < count_ && into.size() < limit && size < maxChunkBytes; ++done_) {
-            auto result =
-                renderer_.render({firstSequence_ + done_, QDateTime::currentMSecsSinceEpoch(), rng_});
+            auto result = renderer_.render({firstSequence_ + done_, wallMs(), rng_});
             if (result.problem) return result.problem->message;
 
             size += producedSize(result.record);
@@ -126,7 +125,7 @@ void DraftSender::onProgress() {
     if (job_->isFinished()) {
         ticker_.stop();
         durationUs_ = sinceStart_.nsecsElapsed() / 1000;
-        ProduceHistory::of(cluster_).add({topic_, draft_, QDateTime::currentMSecsSinceEpoch(), written});
+        ProduceHistory::of(cluster_).add({topic_, draft_, wallMs(), written});
         if (written > 0) emit sent(last.partition, last.partition < 0 ? -1 : last.offset, draft_.acks != 0);
     }
     emit changed();

@@ -1,12 +1,11 @@
 #include "ui/features/produce/history_menu.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/menu_button.h"
 #include "ui/features/produce/draft_list_dialog.h"
 #include "ui/features/produce/produce_history.h"
 #include "ui/features/produce/produce_panel.h"
-
-#include <QDateTime>
 
 namespace ui {
 
@@ -21,7 +20,7 @@ struct HistoryMenu {
 };
 
 QString historyEntryTitle(const ProduceHistory::Entry& entry) {
-    QStringList words{format::relativeTime(entry.timeMs, QDateTime::currentMSecsSinceEpoch())};
+    QStringList words{format::relativeTime(entry.timeMs, wallMs())};
     if (entry.written == 0) words << HistoryMenu::tr("draft");
     if (entry.written > 1) words << u"× "_s + format::number(entry.written);
     if (!entry.draft.key.isNull) words << partSummary(entry.draft.key, 20);

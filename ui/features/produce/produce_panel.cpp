@@ -3,6 +3,7 @@
 #include "api/rows/schema_registry_row.h"
 #include "base/topics/service_topics.h"
 #include "serde/json_tree.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/run_in_pool.h"
 #include "ui/core/editors/code_edit.h"
 #include "ui/core/editors/open_editors.h"
@@ -16,7 +17,6 @@
 #include "ui/features/produce/send_options.h"
 #include "ui/features/produce/template_menu.h"
 
-#include <QDateTime>
 #include <QKeyEvent>
 #include <QProgressBar>
 #include <QShortcut>
@@ -244,8 +244,7 @@ void ProducePanel::setDraft(const Draft& draft) {
 }
 
 void ProducePanel::loadDraft(Draft draft) {
-    if (isModified_ && !draft_.isBlank())
-        ProduceHistory::of(cluster_).add({topic_, draft_, QDateTime::currentMSecsSinceEpoch()});
+    if (isModified_ && !draft_.isBlank()) ProduceHistory::of(cluster_).add({topic_, draft_, wallMs()});
     replaced_ = draft_.isBlank() ? std::nullopt : std::optional(draft_);
 
     if (!draft.isBlank()) draft.sequence = std::max(draft.sequence, draft_.sequence);

@@ -1,5 +1,6 @@
 #include "ui/features/produce/template_menu.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/editors/code_edit.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/page_parts.h"
@@ -7,8 +8,6 @@
 #include "ui/features/produce/draft_templates.h"
 #include "ui/features/produce/produce_panel.h"
 #include "ui/features/produce/send_many_dialog.h"
-
-#include <QDateTime>
 
 namespace ui {
 
@@ -191,8 +190,7 @@ void TemplateMenu::showPreview() {
 
     QStringList records;
     for (int number = 1; number <= count; ++number) {
-        const auto result =
-            renderer.render({shown.sequence + number, QDateTime::currentMSecsSinceEpoch(), rng});
+        const auto result = renderer.render({shown.sequence + number, wallMs(), rng});
         if (result.problem) {
             records << result.problem->message;
             break;

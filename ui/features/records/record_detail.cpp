@@ -1,13 +1,13 @@
 #include "ui/features/records/record_detail.h"
 
 #include "serde/record_writer.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/features/records/format_text.h"
 
 #include <QClipboard>
-#include <QDateTime>
 #include <QGuiApplication>
 #include <QMetaMethod>
 #include <QTreeWidget>
@@ -93,8 +93,7 @@ void RecordDetail::addButton(QWidget* button) {
 QString RecordDetail::origin(const api::Record& record, bool utc) {
     QStringList parts;
     if (record.timestamp_ms >= 0) {
-        parts << format::timeWithDate(record.timestamp_ms, QDateTime::currentMSecsSinceEpoch(), utc) +
-                     (utc ? " UTC"_L1 : ""_L1);
+        parts << format::timeWithDate(record.timestamp_ms, wallMs(), utc) + (utc ? " UTC"_L1 : ""_L1);
     }
     parts << (record.log_append_time ? u"LogAppendTime"_s : u"CreateTime"_s);
     parts << (record.compression == api::Compression::none ? tr("not compressed")

@@ -2,6 +2,7 @@
 
 #include "analysis/scan_warnings.h"
 #include "api/rows/schema_registry_row.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
@@ -10,7 +11,6 @@
 #include "ui/features/records/seen_ends.h"
 #include "ui/features/records/topic_view_settings.h"
 
-#include <QDateTime>
 #include <algorithm>
 
 namespace ui {
@@ -243,8 +243,7 @@ void RecordReader::startFollowing() {
 }
 
 void RecordReader::submit(api::ScanRecords scan) {
-    progress_ = {.startedMs = QDateTime::currentMSecsSinceEpoch(),
-                 .isFollowing = std::holds_alternative<api::LiveTail>(scan.start)};
+    progress_ = {.startedMs = wallMs(), .isFollowing = std::holds_alternative<api::LiveTail>(scan.start)};
     scanTimer_.start();
 
     const auto onResponse = [this, generation = ++generation_](const api::ResponseBody& response) {

@@ -2,6 +2,7 @@
 
 #include "analysis/dead_letter.h"
 #include "serde/json_matches.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/models/column_id.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/style/colors.h"
@@ -9,7 +10,6 @@
 #include "ui/core/style/theme.h"
 #include "ui/features/records/format_text.h"
 
-#include <QDateTime>
 #include <QThreadPool>
 #include <algorithm>
 #include <array>
@@ -202,7 +202,7 @@ void RecordsModel::dropExcess() {
 
 bool RecordsModel::needsDates() const {
     if (latest_ < 0) return false;
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const qint64 now = wallMs();
     return !format::sameDay(earliest_, now, utc_) || !format::sameDay(latest_, now, utc_);
 }
 
@@ -328,7 +328,7 @@ QString RecordsModel::text(const api::Record& record, int column) const {
     switch (column) {
     case age:
         if (record.timestamp_ms < 0) return format::none;
-        return format::age(record.timestamp_ms, QDateTime::currentMSecsSinceEpoch());
+        return format::age(record.timestamp_ms, wallMs());
     case from:
         return texts(record).from;
     case error:

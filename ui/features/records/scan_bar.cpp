@@ -1,5 +1,6 @@
 #include "ui/features/records/scan_bar.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/editors/time_edit.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/panes/reasons.h"
@@ -488,7 +489,7 @@ void ScanBar::setInput(const ScanInput& input) {
     start_->setCurrentIndex(input.start);
     offset_->setText(input.offset);
     time_->setText(input.startTime);
-    if (input.startTime.isEmpty()) time_->setTimeMs((QDateTime::currentSecsSinceEpoch() - 3600) * 1000);
+    if (input.startTime.isEmpty()) time_->setTimeMs((wallMs() / 1000 - 3600) * 1000);
     endTime_->setText(input.endTime);
 
     count_->setValue(input.pageSize);

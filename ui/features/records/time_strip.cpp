@@ -1,11 +1,11 @@
 #include "ui/features/records/time_strip.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
 
-#include <QDateTime>
 #include <QMouseEvent>
 #include <QPainter>
 #include <algorithm>
@@ -121,7 +121,7 @@ void TimeStrip::paintBars(QPainter& painter) const {
 
 void TimeStrip::paintLabels(QPainter& painter) const {
     const style::Colors& c = style::colors();
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const qint64 now = wallMs();
 
     painter.setFont(style::font(style::Text::caption));
     const QFontMetrics metrics(painter.font());

@@ -154,7 +154,7 @@ void ScenarioSection::addFinding(const scenarios::CheckResult& check) {
     const QString output = check.name == "alive" ? detail.section(u'\n', 1) : QString();
     if (!detail.isEmpty()) box->layout()->addWidget(makeCardText(detail.chopped(output.size()), box));
 
-    const qint64 timeMs = wallMs(check.time.value_or(0));
+    const qint64 timeMs = timeMsAt(check.time.value_or(0));
     if (hasFailed && check.time && !failureMs_) failureMs_ = timeMs;
     box->layout()->addWidget(makeButton(check.time ? tr("Show in replay") : tr("Replay from the start"),
                                         "showInReplay", box, [this, timeMs] { replay_(timeMs); }));
@@ -172,7 +172,7 @@ void ScenarioSection::addStory(QWidget& box, const scenarios::CheckResult& check
     if (!check.story.empty()) column.addWidget(makeCardLabel(tr("What happened"), &box, style::Text::strong));
 
     for (const scenarios::Observation& line : check.story) {
-        const qint64 timeMs = wallMs(line.time);
+        const qint64 timeMs = timeMsAt(line.time);
         QPushButton* time = makeLinkButton(QDateTime::fromMSecsSinceEpoch(timeMs).toString(u"HH:mm:ss.zzz"),
                                            "storyTime", &box, [this, timeMs] { replay_(timeMs); });
         time->setToolTip(tr("Show in replay"));

@@ -46,7 +46,7 @@ private:
     Row addRow(QVBoxLayout& list, const api::Text& title);
     void addFinding(const scenarios::CheckResult& check);
     void addStory(QWidget& box, const scenarios::CheckResult& check);
-    qint64 wallMs(double seconds) const { return startedMs_ + qRound64(seconds * 1000); }
+    qint64 timeMsAt(double seconds) const { return startedMs_ + qRound64(seconds * 1000); }
 
     const qint64 startedMs_;
     const api::Text startWarning_;

@@ -1,5 +1,6 @@
 #include "ui/features/search/search_page.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/panes/drafts.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/widgets/inspector.h"
@@ -198,7 +199,7 @@ void SearchPage::showResult() {
     refreshTimer_.stop();
 
     const SearchResult& result = search_->result();
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const qint64 now = wallMs();
     std::vector<Line> lines;
     for (const SearchHit& hit : result.hits) {
         Line line(RowKey::of(SearchHitKey{hit.topic, hit.partition, hit.offset}));

@@ -3,6 +3,7 @@
 #include "analysis/dead_letter.h"
 #include "analysis/trace_filter.h"
 #include "serde/filter.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/run_in_pool.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/features/records/format_text.h"
@@ -11,7 +12,6 @@
 #include "ui/features/search/trace_list.h"
 #include "ui/features/search/trace_run.h"
 
-#include <QDateTime>
 #include <QProgressBar>
 #include <algorithm>
 
@@ -171,7 +171,7 @@ void TraceView::search() {
     }
 
     if (lookBackMinutes_ > 0) {
-        const qint64 reference = source_ ? source_->record.timestamp_ms : QDateTime::currentMSecsSinceEpoch();
+        const qint64 reference = source_ ? source_->record.timestamp_ms : wallMs();
         const qint64 lookBack = qint64{60'000} * lookBackMinutes_;
         query.since_ms = std::max(reference, lookBack) - lookBack;
     }

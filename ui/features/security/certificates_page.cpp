@@ -1,5 +1,6 @@
 #include "ui/features/security/certificates_page.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/editors/copy_field.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
@@ -128,7 +129,7 @@ CertificatesPage::CertificatesPage(ClusterContext& cluster, QWidget* parent)
 }
 
 void CertificatesPage::show(const api::CertificatesResponse& response) {
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const qint64 now = wallMs();
     issued_ = response.issued;
     renewCommands_.clear();
 

@@ -1,6 +1,7 @@
 #include "ui/features/security/denied_page.h"
 
 #include "analysis/text/denial_text.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/models/security_text.h"
 #include "ui/core/models/translated.h"
 #include "ui/core/panes/page_actions.h"
@@ -173,7 +174,7 @@ void DeniedPage::open(const QStringList& path) {
 }
 
 void DeniedPage::refresh() {
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const qint64 now = wallMs();
     std::vector<Line> lines;
     for (const Refusal& it : refusals_.all()) {
         Line line(it.key);

@@ -1,10 +1,10 @@
 #include "ui/features/security/refusals.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/security_text.h"
 #include "ui/core/style/format.h"
 
-#include <QDateTime>
 #include <QSettings>
 #include <algorithm>
 
@@ -80,7 +80,7 @@ QString Refusals::clearedKey() const {
 }
 
 void Refusals::clear() {
-    QSettings().setValue(clearedKey(), QDateTime::currentMSecsSinceEpoch());
+    QSettings().setValue(clearedKey(), wallMs());
     entries_.clear();
     emit changed();
 }

@@ -3,6 +3,7 @@
 #include "analysis/figures.h"
 #include "api/commands/storage_commands.h"
 #include "api/rows/layout.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
@@ -30,7 +31,7 @@ Line volumeLine(const api::BrokerRow& broker, SessionBridge& bridge) {
     for (const api::Problem& it : Health::of(bridge).problems()) {
         if (it.kind != volume_full && it.kind != disk_full && it.kind != disk_nearly_full) continue;
         if (it.node != api::NodeRef{api::NodeKind::broker, broker.id}) continue;
-        const ProblemText text = textOf(it, bridge.rows(), QDateTime::currentMSecsSinceEpoch());
+        const ProblemText text = textOf(it, bridge.rows(), wallMs());
         const bool isFull = it.kind != disk_nearly_full;
         state = pillCell(
             isFull ? StoragePage::tr("Full: writes are refused") : StoragePage::tr("Nearly full"),

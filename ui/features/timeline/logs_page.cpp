@@ -1,6 +1,7 @@
 #include "ui/features/timeline/logs_page.h"
 
 #include "base/enum_names.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/history.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/log_source.h"
@@ -252,7 +253,7 @@ void LogsPage::onResponse(const api::LogsResponse& response) {
              : banner_->hide();
     }
 
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const qint64 now = wallMs();
     for (const auto& [id, it] : response.events) {
         Line line(RowKey::of(LogLineKey{id, it.time_ms}));
         line[LogColumn::time] = {format::timeWithDate(it.time_ms, now), qint64{id},

@@ -1,6 +1,7 @@
 #include "ui/features/timeline/timeline_model.h"
 
 #include "analysis/text/denial_text.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/column_id.h"
 #include "ui/core/models/event_text.h"
@@ -11,7 +12,6 @@
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
-#include <QDateTime>
 #include <algorithm>
 #include <utility>
 
@@ -398,8 +398,7 @@ QVariant TimelineModel::data(const QModelIndex& index, int role) const {
     const TimelineGroup& it = groups_[static_cast<std::size_t>(index.row())];
     switch (role) {
     case Qt::DisplayRole:
-        if (index.column() == time)
-            return format::timeWithDate(it.timeMs, QDateTime::currentMSecsSinceEpoch());
+        if (index.column() == time) return format::timeWithDate(it.timeMs, wallMs());
         return index.column() == what ? it.message() : it.object();
     case Qt::ToolTipRole: {
         if (index.column() == time) return format::absoluteTime(it.timeMs);

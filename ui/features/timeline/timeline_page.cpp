@@ -1,5 +1,6 @@
 #include "ui/features/timeline/timeline_page.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/replay.h"
 #include "ui/core/models/column_id.h"
 #include "ui/core/models/event_text.h"
@@ -244,7 +245,7 @@ void TimelinePage::refresh() {
     axisCard_->setVisible(model_.rowCount() > 0);
 
     std::vector<TimelineMark> marks;
-    qint64 last = QDateTime::currentMSecsSinceEpoch();
+    qint64 last = wallMs();
     for (int row = 0; row < filter_.rowCount(); ++row) {
         const int source = filter_.mapToSource(filter_.index(row, firstColumn)).row();
         const TimelineGroup& it = model_.group(source);

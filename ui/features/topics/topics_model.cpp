@@ -3,6 +3,7 @@
 #include "analysis/figures.h"
 #include "analysis/text/cluster_text.h"
 #include "api/rows/layout.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
@@ -16,7 +17,6 @@
 #include "ui/core/style/format.h"
 #include "ui/features/storage/tier_lines.h"
 
-#include <QDateTime>
 #include <cmath>
 #include <ranges>
 #include <set>
@@ -239,7 +239,7 @@ QString TopicsModel::text(const api::TopicRow& row, int column) const {
         return retentionText(row);
     case lastRecord:
         if (!row.last_record_ms) return QString(format::none);
-        return format::relativeTime(*row.last_record_ms, QDateTime::currentMSecsSinceEpoch());
+        return format::relativeTime(*row.last_record_ms, wallMs());
     }
     return {};
 }
@@ -302,8 +302,7 @@ QVariant TopicsModel::sortValue(const api::TopicRow& row, int column) const {
 
 QVariant TopicsModel::healthData(const api::TopicRow& row, int role) const {
     const api::ClusterRow& cluster = bridge_.cluster();
-    if (cluster.state != api::ClusterState::running ||
-        isMetadataStale(cluster, QDateTime::currentMSecsSinceEpoch()))
+    if (cluster.state != api::ClusterState::running || isMetadataStale(cluster, wallMs()))
         return role == Qt::DisplayRole ? QString(format::none) : QVariant();
 
     const Outage outage = outages_.contains(row.name) ? outages_.at(row.name) : Outage();

@@ -1,5 +1,6 @@
 #include "ui/features/transactions/transactions_page.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
@@ -130,7 +131,7 @@ api::DescribeTransactions TransactionsPage::nextRequest() const {
 }
 
 void TransactionsPage::refresh() {
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const qint64 now = wallMs();
 
     std::vector<Line> lines;
     qint64 open = 0, hanging = 0, held = 0;
@@ -204,7 +205,7 @@ void TransactionsPage::refreshCurrent() {
 }
 
 void TransactionsPage::showTransactionPartitions(const api::Transaction* transaction) {
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const qint64 now = wallMs();
     std::vector<Line> lines;
     if (transaction) {
         for (const api::TransactionPartition& place : transaction->places) {

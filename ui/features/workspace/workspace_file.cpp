@@ -3,6 +3,7 @@
 #include "api/contexts/context_folders.h"
 #include "platform/files.h"
 #include "platform/private_files.h"
+#include "ui/core/bridge/clock.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -119,7 +120,8 @@ std::optional<WorkspaceState> WorkspaceFile::read(const QString& path, RecordCon
         return std::move(decoded.state);
     }
 
-    const QString copy = path + QDateTime::currentDateTime().toString(u"'.damaged-'yyyyMMdd-HHmmsszzz");
+    const QString copy =
+        path + QDateTime::fromMSecsSinceEpoch(wallMs()).toString(u"'.damaged-'yyyyMMdd-HHmmsszzz");
     if (!file.copy(copy)) {
         problem =
             tr("The workspace file %1 is damaged, and was left as it is because it could not be copied: %2")

@@ -1,5 +1,6 @@
 #include "ui/shell/help/welcome_page.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/widgets/painting.h"
@@ -55,7 +56,7 @@ protected:
         const QRectF text = inside.adjusted(36, 0, 0, 0);
         painter.setFont(style::font(style::Text::caption));
         painter.setPen(c.textMuted);
-        const QString when = format::relativeTime(recent_.openedMs, QDateTime::currentMSecsSinceEpoch());
+        const QString when = format::relativeTime(recent_.openedMs, wallMs());
         painter.drawText(text, Qt::AlignRight | Qt::AlignTop, state_.isEmpty() ? when : state_);
         painter.drawText(text, Qt::AlignLeft | Qt::AlignBottom,
                          painter.fontMetrics().elidedText(line(), Qt::ElideMiddle, qRound(text.width())));

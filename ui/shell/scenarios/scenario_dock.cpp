@@ -1,5 +1,6 @@
 #include "ui/shell/scenarios/scenario_dock.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/replay.h"
 #include "ui/core/bridge/temporary_folder.h"
 #include "ui/core/style/format.h"
@@ -7,7 +8,6 @@
 #include "ui/shell/main_window.h"
 #include "ui/shell/side_dock.h"
 
-#include <QDateTime>
 #include <QDir>
 
 namespace ui {
@@ -79,8 +79,7 @@ void ScenarioDock::apply(const CtlEntry& entry) {
     if (entry.kind == CtlEntry::started) return closeTemporaryCluster(); // Another run replaces this one.
 
     if (entry.kind == CtlEntry::exited) {
-        if (cluster_ && hasInjectedFaults_)
-            cluster_->bridge().setProperty(scenario_end_property, QDateTime::currentMSecsSinceEpoch());
+        if (cluster_ && hasInjectedFaults_) cluster_->bridge().setProperty(scenario_end_property, wallMs());
         if (!keepsCluster_) closeTemporaryCluster();
         return;
     }

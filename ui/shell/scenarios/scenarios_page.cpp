@@ -1,6 +1,7 @@
 #include "ui/shell/scenarios/scenarios_page.h"
 
 #include "features/scenarios/api/scenario_file.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/history.h"
 #include "ui/core/editors/open_editors.h"
 #include "ui/core/models/translated.h"
@@ -18,7 +19,6 @@
 
 #include <QClipboard>
 #include <QCryptographicHash>
-#include <QDateTime>
 #include <QFileInfo>
 #include <QGuiApplication>
 #include <QSettings>
@@ -242,7 +242,7 @@ void ScenariosPage::start(const QStringList& words) {
 
 void ScenariosPage::saveFaults() {
     const auto steps = recordedFaultSteps(History::of(cluster_->bridge()).events(), cluster_->layout(),
-                                          lastScenarioEndMs(*cluster_), QDateTime::currentMSecsSinceEpoch());
+                                          lastScenarioEndMs(*cluster_), wallMs());
     if (steps.empty()) {
         return errors_->showMessage(Banner::Kind::info,
                                     tr("No fault was injected since the cluster's start or the last "

@@ -2,6 +2,7 @@
 
 #include "analysis/text/cluster_text.h"
 #include "platform/resources.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/problem_text.h"
@@ -13,7 +14,6 @@
 #include "ui/core/style/theme.h"
 #include "ui/features/components/component_monitor.h"
 
-#include <QDateTime>
 #include <QMenu>
 #include <QPainter>
 
@@ -25,8 +25,7 @@ namespace {
 
 /// A running cluster is described by its health, and any other by its lifecycle state.
 QString switcherState(ClusterContext& cluster) {
-    if (isMetadataStale(cluster.bridge().cluster(), QDateTime::currentMSecsSinceEpoch()))
-        return ClusterSwitcher::tr("Stale");
+    if (isMetadataStale(cluster.bridge().cluster(), wallMs())) return ClusterSwitcher::tr("Stale");
     return cluster.isRunning() ? translated(api::verdict_text(Health::of(cluster.bridge()).summary().verdict))
                                : displayName(cluster.bridge().cluster());
 }
@@ -43,8 +42,7 @@ QString switcherPlace(const ClusterContext& cluster) {
 }
 
 QColor switcherColor(ClusterContext& cluster) {
-    if (isMetadataStale(cluster.bridge().cluster(), QDateTime::currentMSecsSinceEpoch()))
-        return style::colors().warning.shape;
+    if (isMetadataStale(cluster.bridge().cluster(), wallMs())) return style::colors().warning.shape;
     return cluster.isRunning() ? stateColors(Health::of(cluster.bridge()).summary().verdict).shape
                                : stateColors(cluster.state()).shape;
 }

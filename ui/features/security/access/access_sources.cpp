@@ -1,6 +1,7 @@
 #include "ui/features/security/access/access_sources.h"
 
 #include "api/acl_text.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/features/security/certificates_page.h"
 
@@ -85,7 +86,7 @@ const api::User* AccessSources::user(const std::string& principal) const {
 
 std::map<AccessCell, CellDenials> AccessSources::recentDenials() const {
     constexpr qint64 recent_ms = 300'000;
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const qint64 now = wallMs();
 
     std::map<AccessCell, CellDenials> denials;
     for (const Refusal& refusal : refusals_.all()) {
@@ -115,7 +116,7 @@ std::map<std::string, QString> AccessSources::principals() const {
     std::vector<api::Certificate> certificates = certificates_;
     std::ranges::sort(certificates, {},
                       [](const api::Certificate& it) { return std::pair(!it.revoked, it.until_ms); });
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const qint64 now = wallMs();
     for (const api::Certificate& it : certificates)
         logins[it.principal] = tr("Certificate · %1").arg(validityText(it, now));
 

@@ -2,6 +2,7 @@
 
 #include "analysis/text/denial_text.h"
 #include "api/acl_text.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/models/translated.h"
 #include "ui/core/widgets/form_layout.h"
 #include "ui/features/security/acl_preview.h"
@@ -169,8 +170,7 @@ void GrantInspector::showCurrentAccess() {
         const QString message = denial.event.cause == api::RefusalCause::acl_denies
                                     ? tr("%1 was denied %2 ago by a Deny ACL.")
                                     : tr("%1 was denied %2 ago, because no ACL allowed it.");
-        summary << message.arg(operationTitle(operation),
-                               format::age(denial.lastMs, QDateTime::currentMSecsSinceEpoch()));
+        summary << message.arg(operationTitle(operation), format::age(denial.lastMs, wallMs()));
     }
 
     setHeading(translated(api::principal_label(cell_->principal)), summary.join(u'\n'));
