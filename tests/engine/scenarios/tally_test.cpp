@@ -279,6 +279,18 @@ private slots:
         }
     }
 
+    void a_dead_letter_may_have_an_event_time() {
+        Run run({.dead_letter_topic = "dead"});
+        run.input("corrupt", Kind::corrupt);
+        run.input("unknown", Kind::corrupt);
+        run.now_ms -= 3'600'000;
+        run.output("unknown", {.destination = 1});
+
+        const scenarios::Violations dropped = run.compare().dropped;
+        QCOMPARE(dropped.count, 1);
+        QCOMPARE(dropped.samples[0].input->offset, 0);
+    }
+
     void the_dead_letter_of_another_input_hides_no_lost_one() {
         Run run({.dead_letter_topic = "dead"});
         run.input("corrupt", Kind::corrupt);

@@ -234,6 +234,7 @@ void IdTally::mark_earlier_rows() {
 
 /// A dead letter has the value or the ID of its input. One that has those of no input is an envelope, and can
 /// stand for any earlier input. Newer inputs are matched first, because they have fewer candidates.
+/// A timestamp before that of all these inputs is an event time, and says nothing about the order.
 Violations IdTally::dropped_records() const {
     if (unreadable_.empty()) return {};
 
@@ -243,11 +244,13 @@ Violations IdTally::dropped_records() const {
     std::vector<HashedRecord> inputs = unreadable_, unmatched = dead_letters_;
     std::ranges::sort(inputs, std::greater(), [](const HashedRecord& it) { return it.place.timestamp_ms; });
 
+    const std::int64_t first_ms = inputs.back().place.timestamp_ms;
     ViolationSampler dropped;
     for (const HashedRecord& input : inputs) {
         const auto letter = std::ranges::find_if(unmatched, [&](const HashedRecord& it) {
             const bool is_envelope = !input_ids.contains(it.id) && !values_without_id_.contains(it.value);
             const bool is_its_own = it.value == input.value || (it.id != 0 && it.id == input.id);
+            if (it.place.timestamp_ms < first_ms) return is_its_own;
             return it.place.timestamp_ms >= input.place.timestamp_ms && (is_envelope || is_its_own);
         });
 
