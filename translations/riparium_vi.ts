@@ -8394,6 +8394,10 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
         <source>The application commits no offsets to Kafka, so it was killed at arbitrary moments, which can miss a bug.</source>
         <translation>Ứng dụng không commit offset lên Kafka, nên nó bị kill vào các thời điểm bất kỳ; cách này có thể bỏ sót lỗi.</translation>
     </message>
+    <message>
+        <source>The application stopped after a failed write, which is correct. Give its command, so that the run can start it again.</source>
+        <translation>Ứng dụng đã dừng sau một lần ghi thất bại, và như vậy là đúng. Hãy cung cấp lệnh của ứng dụng để lần chạy có thể khởi động lại nó.</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>

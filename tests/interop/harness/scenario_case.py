@@ -65,7 +65,8 @@ class ScenarioCase(unittest.TestCase):
 class RunningClusterCase(ScenarioCase):
     def setUp(self):
         super().setUp()
-        self.data = self.enterContext(Server('--preset', 'ha')).ready['data_dir']
+        server = self.enterContext(Server('--preset', 'ha'))
+        self.data, self.bootstrap = server.ready['data_dir'], server.bootstrap
         ripariumctl('topic', 'create', 'orders:3', 'invoices:3', '-d', self.data)
 
     def listing(self, *words):

@@ -2,11 +2,13 @@
 
 import re
 import shlex
+import subprocess
 import sys
 import unittest
 
 from harness import registries
-from harness.scenario_case import TOPICS, ScenarioCase
+from harness.scenario_case import TOPICS, RunningClusterCase, ScenarioCase
+from harness.server import die_with_parent
 
 BILLING = shlex.join([sys.executable, str(registries.PEERS / 'scenarios/billing.py')])
 DATABASE = [*TOPICS[:2], '--list-outputs', 'cat rows']
@@ -35,6 +37,28 @@ class BillingCase(ScenarioCase):
         return {it['name']: it['state'] for it in self.events if it['event'] == 'verdict'}
 
 
+class WithoutCommand(RunningClusterCase):
+    def reject_a_write(self, *traits, code):
+        environment = registries.python_environment(registries.toolchain('aws'))
+        environment['KAFKA_BOOTSTRAP_SERVERS'] = self.bootstrap
+        application = subprocess.Popen(
+            [*shlex.split(BILLING), *traits], env=environment, preexec_fn=die_with_parent
+        )
+        self.enterContext(application)
+        self.addCleanup(application.kill)
+
+        rejection = self.file([{'provoke': 'lost-ack'}, {'provoke': 'rejected-write'}])
+        options = ['--rate=30', '--recovery-timeout=20s', '--data-dir', self.data]
+        return self.run_scenario(rejection, *TOPICS, *options, code=code)
+
+    def test_an_unchecked_write_is_lost(self):
+        self.assertEqual(list(self.reject_a_write('unchecked', code=1)), ['delivery'])
+
+    def test_an_exit_is_not_blamed(self):
+        self.assertEqual(self.reject_a_write(code=2), {})
+        self.expect_reason('Give its command')
+
+
 class Faults(BillingCase):
     def test_a_crash_repeats_outputs_which_fails_only_exactly_once(self):
         self.assertIn(
@@ -55,6 +79,10 @@ class Faults(BillingCase):
         self.assertIn(
             'result of each send', self.judge('lost-acks', 'unchecked', code=1)['delivery']['advice']
         )
+
+    def test_a_restart_does_not_rescue_an_unchecked_write_before_a_rare_commit(self):
+        rejection = self.file([{'provoke': 'rejected-write'}])
+        self.assertEqual(list(self.judge(rejection, 'unchecked rare-commits', code=1)), ['delivery'])
 
     def test_an_abort_without_a_rewind_loses_records(self):
         self.assertRegex(

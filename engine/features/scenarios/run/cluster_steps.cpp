@@ -167,6 +167,12 @@ std::optional<kafka::ErrorCode> abortable_write_error(const History& history) {
     return std::nullopt;
 }
 
+/// To stop is a correct response to a failed write, so it must not count against the application.
+void stop_for_lack_of_command(RunContext& run) {
+    run.stop(Text("The application stopped after a failed write, which is correct. Give its command, so that "
+                  "the run can start it again."));
+}
+
 /// Fails the next write to the topic with a non-retriable error. The application may send it again, exit or
 /// stand still: each of these leaves the input pending. The audit finds out whether it skipped the record.
 StepOutcome reject_write(RunContext& run, const std::string& topic,
@@ -188,8 +194,16 @@ StepOutcome reject_write(RunContext& run, const std::string& topic,
     if (run.wait_until(2 * auto_commit_wait + run.series.start_time, is_past_record)) return {};
 
     // If it still works, an early restart would repeat the record that its next commit or snapshot loses.
+    // A group that commits less often than the recovery timeout cannot pass in any case.
     const bool still_works = run.recorder.has_worked_since(run.now() - auto_commit_wait / 1s);
-    if (still_works && run.wait_until(longest_commit_interval, is_past_record)) return {};
+    const bool will_commit = run.commits_offsets() || !run.recorder.groups().empty();
+    const base::Duration next_commit = will_commit ? run.limit : longest_commit_interval;
+    if ((still_works || !run.setup.instances) && run.wait_until(next_commit, is_past_record)) return {};
+
+    if (!run.setup.instances) {
+        if (will_commit || !still_works) stop_for_lack_of_command(run);
+        return {};
+    }
 
     control_application(run, AppStep::Action::restart, {});
     run.await_work();
@@ -364,18 +378,19 @@ StepOutcome fail_transaction(RunContext& run, const Round& round) {
     if (!run.recorder.last(Progress::transacted))
         return StepOutcome::skipped(Text("The application uses no transactions."));
 
-    // An exit is a correct response, so the run must be able to start the application again.
-    if (!run.setup.instances) return StepOutcome::not_covered(Text("No command was given."));
-
     const auto error = abortable_write_error(run.history);
     if (!error) return StepOutcome::not_covered(Text("It needs the Java client or librdkafka."));
-    return fail_next_write(run, round, {.error = *error}, [&] { run.wait(3s); });
+
+    return fail_next_write(run, round, {.error = *error}, [&] {
+        run.wait(3s);
+        const auto works_again = [&, start = run.now()] { return run.recorder.has_worked_since(start); };
+        if (!run.setup.instances && !run.wait_until(run.limit, works_again)) stop_for_lack_of_command(run);
+    });
 }
 
 StepOutcome reject_output(RunContext& run) {
     const std::vector<std::string> outputs = written_outputs(run);
     if (outputs.empty()) return StepOutcome::skipped(Text("The application writes to no topic."));
-    if (!run.setup.instances) return StepOutcome::not_covered(Text("No command was given."));
 
     // It may check the results of one topic and ignore those of another.
     StepOutcome outcome;
@@ -386,7 +401,6 @@ StepOutcome reject_output(RunContext& run) {
 StepOutcome reject_dead_letter(RunContext& run) {
     const std::string& topic = run.application.dead_letter_topic;
     if (topic.empty()) return StepOutcome::skipped(Text("%1 is not set.", "--dead-letter-topic"));
-    if (!run.setup.instances) return StepOutcome::not_covered(Text("No command was given."));
 
     // With the other inputs drained, the next dead letter is that of the corrupt one.
     const bool pauses_feed = run.feeds_input() && run.feed();

@@ -120,6 +120,7 @@ consumer = Consumer(
         'group.id': 'billing',
         'enable.auto.offset.store': False,
         'enable.auto.commit': 'no-commits' not in TRAITS,
+        'auto.commit.interval.ms': 110_000 if 'rare-commits' in TRAITS else 5_000,
         'auto.offset.reset': 'latest' if 'latest' in TRAITS else 'earliest',
     }
 )
