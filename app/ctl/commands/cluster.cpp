@@ -1,6 +1,7 @@
 // ripariumctl status, and cluster list, delete, events and stop.
 
 #include "api/commands/lifecycle_commands.h"
+#include "api/commands/metadata_commands.h"
 #include "api/commands/session_commands.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/health_report.h"
@@ -91,7 +92,7 @@ int print_status(const Invocation& call, const api::RowStore& rows, const Health
 }
 
 /// The cluster may not exist yet. It prints nothing, because the caller then reads and reports the health.
-void await_healthy_cluster(const Invocation& call) {
+bool await_healthy_cluster(const Invocation& call) {
     using namespace std::chrono;
     const auto deadline = steady_clock::now() + call.timeout.value_or(minutes(1));
 
@@ -106,9 +107,11 @@ void await_healthy_cluster(const Invocation& call) {
         const api::RowStore& rows = cluster.rows();
         for (; rows.cluster.state == api::ClusterState::running && steady_clock::now() < deadline;
              cluster.await_rows()) {
-            if (is_cluster_ready(rows)) return;
+            if (!is_cluster_ready(rows)) continue;
+            if (cluster.is_external() || cluster.request(api::AwaitMetadata{})) return true;
         }
     }
+    return false;
 }
 
 int cluster_status(const Invocation& call) {
@@ -127,7 +130,7 @@ int cluster_status(const Invocation& call) {
         options.commit_wait_ms = static_cast<std::int64_t>(*wait_ms);
     }
 
-    if (call.has("--wait")) await_healthy_cluster(call);
+    const bool has_timed_out = call.has("--wait") && !await_healthy_cluster(call);
 
     BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) {
@@ -144,7 +147,8 @@ int cluster_status(const Invocation& call) {
     const HealthReport report = read_health(call, cluster, options);
     if (const int code = print_status(call, cluster.rows(), report)) return code;
 
-    const bool has_waited_in_vain = call.has("--wait") && !is_cluster_ready(cluster.rows());
+    const bool has_waited_in_vain =
+        has_timed_out || (call.has("--wait") && !is_cluster_ready(cluster.rows()));
     if (!has_waited_in_vain && (!call.has("--check") || report.failures.empty())) return 0;
 
     report_failure(fmt::format("The check failed: {}.",

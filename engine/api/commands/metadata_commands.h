@@ -1,6 +1,5 @@
 #pragma once
-// Commands that read topic metadata from the brokers, as a Kafka client sees it. Unlike rows, they work with
-// any Kafka cluster. Values only; any thread.
+// Commands for the metadata that the brokers have, as a Kafka client sees it. Values only; any thread.
 
 #include "api/commands/command.h"
 #include "base/types.h"
@@ -22,6 +21,12 @@ struct DescribeTopics {
     std::vector<std::string> names; ///< Empty describes all topics, including internal ones.
     /// If a replica is out of sync, asks the controller whether a reassignment is adding it.
     bool with_reassignments = false;
+};
+
+/// Responds with Done once every broker has loaded the metadata that is committed now. Fails after a minute.
+/// Only a local cluster supports it, because no Kafka API shows this.
+struct AwaitMetadata {
+    static constexpr Effect effect = Effect::reads;
 };
 
 // ---- responses
@@ -46,7 +51,7 @@ struct TopicsResponse {
     bool are_reassignments_unknown = false; ///< The controller was asked, and did not list them.
 };
 
-using MetadataCommands = base::TypeList<DescribeTopics>;
+using MetadataCommands = base::TypeList<DescribeTopics, AwaitMetadata>;
 template <base::ListedIn<MetadataCommands> T>
 inline constexpr bool is_command<T> = true;
 

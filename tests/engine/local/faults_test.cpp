@@ -1,6 +1,7 @@
 #include "api/commands/config_commands.h"
 #include "api/commands/fault_commands.h"
 #include "api/commands/lifecycle_commands.h"
+#include "api/commands/metadata_commands.h"
 #include "api/commands/plan_commands.h"
 #include "engine/local/watcher.h"
 #include "session/local/embedded_cluster.h"
@@ -141,6 +142,21 @@ private slots:
         VERIFY_HOLDS(watch.ask(api::ThawNode{broker_2}), api::Done);
         QVERIFY(watch.wait_for([&] { return !watch.brokers[2].frozen && watch.faults.empty(); }));
         VERIFY_HOLDS(watch.ask(produce(record("orders", "k", "v"))), api::ProduceResponse);
+    }
+    void the_wait_for_metadata_lasts_until_a_frozen_broker_has_it() {
+        local::EmbeddedCluster session(*api::preset("ha"), {});
+        Watcher watch(session);
+        start(watch);
+        VERIFY_HOLDS(watch.ask(api::FreezeNode{broker_2}), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("first", 1))), api::Done);
+
+        const api::RequestId barrier = session.submit(api::AwaitMetadata{});
+        VERIFY_HOLDS(watch.ask(create(topic("second", 1))), api::Done);
+        QVERIFY(!watch.finished.contains(barrier));
+
+        VERIFY_HOLDS(watch.ask(api::ThawNode{broker_2}), api::Done);
+        QVERIFY(watch.wait_for([&] { return watch.finished.contains(barrier); }));
+        VERIFY_HOLDS(watch.finished.at(barrier), api::Done);
     }
     void a_command_does_not_block_on_a_frozen_broker() {
         local::EmbeddedCluster session(*api::preset("ha"), {});

@@ -10,8 +10,8 @@ import subprocess
 import unittest
 
 from harness import apache_kafka, clients, fault_harness
+from harness.control import await_settled
 from harness.server import serve
-from harness.waiting import retries
 
 RECORDS = 100
 
@@ -41,12 +41,9 @@ class Tools(unittest.TestCase):
         path.write_text(json.dumps(content))
         return path
 
-    def wait_until(self, query, pattern, found=True):
-        """Polls, because changes reach the brokers asynchronously."""
-        for _ in retries():
-            if bool(re.search(pattern, output := query())) == found:
-                return
-        self.fail(f'{pattern} is{" not" if found else ""} in {output}')
+    def expect(self, query, pattern, found=True):
+        await_settled(self.data_dir)
+        (self.assertRegex if found else self.assertNotRegex)(query(), pattern)
 
     def offsets(self, name, *args):
         return dict(
@@ -65,22 +62,20 @@ class Tools(unittest.TestCase):
             '--config',
             'retention.ms=1000000',
         )
-        self.wait_until(
-            describe, r'PartitionCount: 2\s+ReplicationFactor: 3\s+Configs: .*retention.ms=1000000'
-        )
+        self.expect(describe, r'PartitionCount: 2\s+ReplicationFactor: 3\s+Configs: .*retention.ms=1000000')
         self.tool('TopicCommand', '--alter', '--topic', 'made', '--partitions', '5')
-        self.wait_until(describe, r'Partition: 4\s+Leader: \d\s+Replicas: \d,\d,\d\s+Isr: \d,\d,\d')
+        self.expect(describe, r'Partition: 4\s+Leader: \d\s+Replicas: \d,\d,\d\s+Isr: \d,\d,\d')
         self.tool('TopicCommand', '--delete', '--topic', 'made')
-        self.wait_until(functools.partial(self.tool, 'TopicCommand', '--list'), r'(?m)^made$', found=False)
+        self.expect(functools.partial(self.tool, 'TopicCommand', '--list'), r'(?m)^made$', found=False)
 
     def test_users_and_their_passwords(self):
         user = functools.partial(
             self.tool, 'kafka.admin.ConfigCommand', '--entity-type', 'users', '--entity-name', 'alice'
         )
         user('--alter', '--add-config', 'SCRAM-SHA-256=[iterations=8192,password=secret]')
-        self.wait_until(functools.partial(user, '--describe'), 'SCRAM-SHA-256=iterations=8192')
+        self.expect(functools.partial(user, '--describe'), 'SCRAM-SHA-256=iterations=8192')
         user('--alter', '--delete-config', 'SCRAM-SHA-256')
-        self.wait_until(functools.partial(user, '--describe'), 'SCRAM-SHA-256', found=False)
+        self.expect(functools.partial(user, '--describe'), 'SCRAM-SHA-256', found=False)
 
     def test_configs(self):
         name = self.topic('configured')
@@ -97,9 +92,9 @@ class Tools(unittest.TestCase):
             ]
             describe = functools.partial(self.tool, 'kafka.admin.ConfigCommand', '--describe', *entity)
             self.tool('kafka.admin.ConfigCommand', '--alter', '--add-config', f'{key}=3', *entity)
-            self.wait_until(describe, rf'{key}=3')
+            self.expect(describe, rf'{key}=3')
             self.tool('kafka.admin.ConfigCommand', '--alter', '--delete-config', key, *entity)
-            self.wait_until(describe, f'{key}=3', found=False)
+            self.expect(describe, f'{key}=3', found=False)
 
     def test_acls(self):
         acls = functools.partial(self.tool, 'AclCommand')
@@ -113,12 +108,12 @@ class Tools(unittest.TestCase):
             '--resource-pattern-type',
             'prefixed',
         )
-        self.wait_until(
+        self.expect(
             functools.partial(acls, '--list', '--topic', 'shop-orders', '--resource-pattern-type', 'match'),
             r'(?s)patternType=PREFIXED.*principal=User:alice, host=\*, operation=WRITE, permissionType=ALLOW',
         )
         acls('--remove', '--force', '--topic', 'shop-', '--resource-pattern-type', 'prefixed')
-        self.wait_until(functools.partial(acls, '--list'), 'alice', found=False)
+        self.expect(functools.partial(acls, '--list'), 'alice', found=False)
 
     def test_replicas_are_reassigned_and_their_preferred_leader_elected(self):
         name = self.topic('moved', replicas=1)
@@ -131,13 +126,13 @@ class Tools(unittest.TestCase):
                 self.tool, 'reassign.ReassignPartitionsCommand', '--reassignment-json-file', plan
             )
             reassign('--execute')
-            self.wait_until(
+            self.expect(
                 functools.partial(reassign, '--verify'), f'Reassignment of partition {name}-0 is completed'
             )
         self.tool(
             'LeaderElectionCommand', '--election-type', 'preferred', '--topic', name, '--partition', '0'
         )
-        self.wait_until(
+        self.expect(
             lambda: self.tool('TopicCommand', '--describe', '--topic', name), r'Leader: 2\s+Replicas: 2,1'
         )
 
@@ -150,9 +145,7 @@ class Tools(unittest.TestCase):
         )
         path = self.write('ours.json', {**ours, 'add_brokers': [], 'remove_brokers': []})
         reassign('--reassignment-json-file', path, '--execute')
-        self.wait_until(
-            lambda: reassign('--reassignment-json-file', path, '--verify'), f'{name}-0 is completed'
-        )
+        self.expect(lambda: reassign('--reassignment-json-file', path, '--verify'), f'{name}-0 is completed')
 
         topics = self.write('topics.json', {'version': 1, 'topics': [{'topic': self.topic('generated')}]})
         theirs = reassign(

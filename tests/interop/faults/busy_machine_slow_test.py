@@ -13,7 +13,7 @@ import unittest
 
 from harness import fault_harness
 from harness.busy_machine import TLS, cluster, cpu_seconds, disruptions, hold, suspend
-from harness.control import ctl
+from harness.control import await_settled, ctl
 from harness.raw_client import RawConnection
 from harness.server import Folder, Server, die_with_parent
 
@@ -78,7 +78,7 @@ class BusyMachine(unittest.TestCase):
             with Server(str(document), '--data-dir', data) as server:
                 before = disruptions(data)
                 fault_harness.create(server, 'wide', 10_000, 3)
-                fault_harness.await_healthy(self, data)
+                await_settled(data)
 
                 percents = []
                 for _ in range(4):

@@ -12,7 +12,7 @@ import subprocess
 import unittest
 
 from harness import fault_harness
-from harness.control import ctl, status
+from harness.control import await_settled, ctl, status
 from harness.server import Folder, Server
 from harness.waiting import until
 
@@ -123,7 +123,7 @@ class Disks(unittest.TestCase):
                 )
 
                 fcntl.flock(lock, fcntl.LOCK_UN)
-                fault_harness.await_healthy(self, data)
+                await_settled(data)
                 self.assertIsNotNone(load.await_each())
             finally:
                 fcntl.flock(lock, fcntl.LOCK_UN)
@@ -153,7 +153,7 @@ class Disks(unittest.TestCase):
                     self.assertTrue(load.await_more(1000))
 
                     fault_harness.run_ctl(self, folder.path, 'fault', 'disk', 'ok', fault[1])
-                    fault_harness.await_healthy(self, folder.path)
+                    await_settled(folder.path)
                     self.assertIsNotNone(load.await_each())
             finally:
                 load.finish()

@@ -10,7 +10,7 @@ import random
 import unittest
 
 from harness import fault_harness
-from harness.control import status
+from harness.control import await_settled, status
 from harness.server import Folder, Server
 
 TOPIC = 'survivor'
@@ -91,10 +91,10 @@ class Faults(unittest.TestCase):
 
                     fault_harness.run_ctl(self, self.folder, *end)
                     if await_recovery:
-                        fault_harness.await_healthy(self, self.folder)
+                        await_settled(self.folder)
                     self.assertTrue(load.await_more(more), (at, load.failed[:3]))
 
-                fault_harness.await_healthy(self, self.folder)
+                await_settled(self.folder)
             except AssertionError:
                 print(fault_harness.diagnostics(self.folder), flush=True)
                 load.producer.purge()

@@ -12,6 +12,7 @@ import unittest
 import confluent_kafka
 
 from harness import clients, fault_harness, segments
+from harness.control import await_settled
 from harness.server import Folder, Server
 
 CYCLES = 20
@@ -150,7 +151,7 @@ class Kill(unittest.TestCase):
         finally:
             load.finish()
 
-        fault_harness.await_healthy(self, self.folder)
+        await_settled(self.folder)
         load.audit(self, running)
         self.assertEqual(running.stop(), 0)
 

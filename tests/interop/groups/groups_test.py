@@ -12,6 +12,7 @@ import kafka.admin
 
 from harness import fault_harness
 from harness.consumer_groups import PARTITIONS, Group, Member
+from harness.control import await_settled
 from harness.server import serve
 
 FAST = {'session.timeout.ms': 6000, 'heartbeat.interval.ms': 500}
@@ -153,7 +154,7 @@ class Groups(unittest.TestCase):
                     self.assertGreaterEqual(group.committed(), before)
 
                     fault_harness.run_ctl(self, self.data_dir, 'fault', 'broker', 'start', broker)
-                    fault_harness.await_healthy(self, self.data_dir)
+                    await_settled(self.data_dir)
 
                 for member in members:
                     member.leave()

@@ -14,6 +14,7 @@ import unittest
 
 from harness import apache_kafka, clients, fault_harness
 from harness.consumer_groups import PARTITIONS, Group, Member
+from harness.control import await_settled
 from harness.server import die_with_parent, serve
 
 
@@ -99,7 +100,7 @@ class JavaGroups(unittest.TestCase):
         group.await_consumed(*members)
 
         fault_harness.run_ctl(self, self.data_dir, 'fault', 'broker', 'start', broker)
-        fault_harness.await_healthy(self, self.data_dir)
+        await_settled(self.data_dir)
 
         for member in members:
             member.leave()

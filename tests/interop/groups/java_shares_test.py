@@ -14,7 +14,7 @@ import unittest
 
 from harness import apache_kafka, fault_harness
 from harness.consumer_groups import PARTITIONS, Group, Member
-from harness.control import ctl
+from harness.control import await_settled, ctl
 from harness.server import die_with_parent, serve
 
 
@@ -111,7 +111,7 @@ class JavaShares(unittest.TestCase):
             group.produce(20)
             all_acknowledged(group, *members)
             fault_harness.run_ctl(self, self.data_dir, 'fault', 'broker', 'start', broker)
-            fault_harness.await_healthy(self, self.data_dir)
+            await_settled(self.data_dir)
 
         for member in members:
             member.leave()

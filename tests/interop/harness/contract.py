@@ -34,6 +34,7 @@ import confluent_kafka
 import confluent_kafka.admin
 
 from harness import clients, fault_harness, segments, support
+from harness.control import await_settled
 from harness.peer import TIMEOUT, Unsupported
 from harness.server import CTL, serve
 from harness.transactions import read as read_values
@@ -317,7 +318,7 @@ def survives_failover(case, topic):
 
         fault_harness.run_ctl(case, case.data_dir, 'fault', 'broker', 'kill', broker)
         fault_harness.run_ctl(case, case.data_dir, 'fault', 'broker', 'start', broker)
-        fault_harness.await_healthy(case, case.data_dir)
+        await_settled(case.data_dir)
 
     case.peer.call('leave')
 

@@ -6,7 +6,6 @@ The exceptions are two defects of librdkafka; see is_sequence_bug() and Load.log
 """
 
 import functools
-import json
 import threading
 import time
 
@@ -14,8 +13,7 @@ import confluent_kafka
 import kafka.admin
 
 from harness import clients
-from harness.control import ctl, status
-from harness.waiting import retries
+from harness.control import ctl
 
 TIMEOUT = 60
 
@@ -36,20 +34,6 @@ def coordinator(server, group):
 
 def run_ctl(case, folder, *args):
     case.assertEqual(ctl(folder, *args)[:2], (0, ''), args)
-
-
-def await_healthy(case, folder):
-    """Waits until every broker is online, every replica is in sync and no fault is active."""
-    for _ in retries(TIMEOUT):
-        rows = status(folder)
-        counts = rows['partitions']
-        if (
-            counts['under_replicated'] == counts['offline'] == 0
-            and not rows['faults']
-            and all(broker['state'] == 'online' for broker in rows['brokers'])
-        ):
-            return
-    case.fail(json.dumps(rows))
 
 
 def diagnostics(folder, last=60):

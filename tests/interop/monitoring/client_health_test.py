@@ -8,8 +8,8 @@ import unittest
 
 import confluent_kafka
 
-from harness import fault_harness, other_tool
-from harness.control import status
+from harness import other_tool
+from harness.control import await_settled, status
 from harness.long_run import long_run_only
 from harness.server import Folder, Server
 from harness.waiting import until, until_equal
@@ -348,7 +348,7 @@ class PlannedWork(HealthCase):
         killed.ctl('produce', 'orders', stdin='kept')
         killed.kill()
         self.serve()
-        fault_harness.await_healthy(self, self.folder)
+        await_settled(self.folder)
         until(
             lambda: (
                 len({(it['topic'], it['partition']) for it in self.events('leader_changed') if it['to'] >= 0})

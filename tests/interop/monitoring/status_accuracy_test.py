@@ -11,7 +11,7 @@ import unittest
 import confluent_kafka
 
 from harness import clients, fault_harness
-from harness.control import ctl
+from harness.control import await_settled, ctl
 from harness.server import Folder, Server
 from harness.waiting import retries, until
 
@@ -180,7 +180,7 @@ class StatusAccuracy(unittest.TestCase):
                         fault_harness.run_ctl(self, self.folder, *args)
                     self.await_agreement(running, faults, written)
                     fault_harness.run_ctl(self, self.folder, 'fault', 'heal')
-                    fault_harness.await_healthy(self, self.folder)
+                    await_settled(self.folder)
 
     def await_status(self, condition):
         until(lambda: condition(self.rows()), self.rows, TIMEOUT)
@@ -231,7 +231,7 @@ class StatusAccuracy(unittest.TestCase):
 
             fault_harness.run_ctl(self, self.folder, 'fault', 'heal')
             load.finish()
-            fault_harness.await_healthy(self, self.folder)
+            await_settled(self.folder)
 
             missing = {
                 partition: len(set(offsets) - set(fault_harness.numbers(running, 'orders', partition)))

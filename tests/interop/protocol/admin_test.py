@@ -10,7 +10,7 @@ from confluent_kafka.admin import ConfigResource, NewPartitions, NewTopic
 from kafka.admin import ConfigResource as PythonResource, ConfigResourceType
 
 from harness import clients, server
-from harness.waiting import until_equal
+from harness.control import await_settled
 
 NOON = 1_700_000_000_000
 
@@ -28,10 +28,12 @@ class Admin(unittest.TestCase):
         return None if topic.error else len(topic.partitions)
 
     def has_partitions(self, name, count):
-        until_equal(lambda: self.partitions(name), count)
+        await_settled(self.data_dir)
+        self.assertEqual(self.partitions(name), count)
 
     def has_config(self, name, key, value):
-        until_equal(lambda: self.config(name, key), value)
+        await_settled(self.data_dir)
+        self.assertEqual(self.config(name, key), value)
 
     def config(self, name, key):
         resource = ConfigResource('topic', name)
@@ -69,11 +71,9 @@ class Admin(unittest.TestCase):
         )
         self.has_config('python', 'retention.bytes', '5')
 
-        def retention_bytes():
-            described = self.python.describe_configs([PythonResource(ConfigResourceType.TOPIC, 'python')])
-            return {entry[0]: entry[1] for entry in described[0].resources[0][4]}.get('retention.bytes')
-
-        until_equal(retention_bytes, '5')  # This client may ask another broker.
+        described = self.python.describe_configs([PythonResource(ConfigResourceType.TOPIC, 'python')])
+        values = {entry[0]: entry[1] for entry in described[0].resources[0][4]}
+        self.assertEqual(values['retention.bytes'], '5')
 
         self.python.delete_topics(['python'])
         self.has_partitions('python', None)

@@ -8,7 +8,7 @@ import unittest
 import confluent_kafka
 
 from harness import clients, server
-from harness.waiting import until_equal
+from harness.control import await_settled
 
 ME = 'User:ANONYMOUS'
 
@@ -19,7 +19,9 @@ class Acls(unittest.TestCase):
         server.serve(cls)
 
     def ctl(self, *args, code=0):
-        return server.ripariumctl('--bootstrap-server', self.server.bootstrap, *args, code=code)
+        output = server.ripariumctl('--bootstrap-server', self.server.bootstrap, *args, code=code)
+        await_settled(self.data_dir)
+        return output
 
     def topic(self, name):
         clients.create_topic(self.server, name)
@@ -49,17 +51,17 @@ class Acls(unittest.TestCase):
         self.assertIsNone(self.write(topic))
         self.ctl('acl', 'allow', '--principal', '*', '--operation', 'all', '--topic', topic)
         self.ctl('acl', 'deny', '--principal', 'ANONYMOUS', '--operation', 'write', '--topic', topic)
-        until_equal(lambda: self.write(topic), 'TOPIC_AUTHORIZATION_FAILED')
+        self.assertEqual(self.write(topic), 'TOPIC_AUTHORIZATION_FAILED')
         self.assertEqual(self.read(topic, 'denied-readers'), b'x')
         self.assertIn('deny', self.ctl('acl', 'delete', '--principal', ME, '--topic', topic, '--yes'))
-        until_equal(lambda: self.write(topic), None)
+        self.assertEqual(self.write(topic), None)
         self.ctl('acl', 'delete', '--topic', topic, '--yes')
 
     def test_the_first_acl_closes_a_group_to_all_others(self):
         topic = self.topic('grouped')
         self.assertIsNone(self.write(topic))
         self.ctl('acl', 'allow', '--principal', 'alice', '--operation', 'read', '--group', 'hers')
-        until_equal(lambda: self.read(topic, 'hers'), 'GROUP_AUTHORIZATION_FAILED')
+        self.assertEqual(self.read(topic, 'hers'), 'GROUP_AUTHORIZATION_FAILED')
         self.assertEqual(self.read(topic, 'others'), b'x')
         self.ctl('acl', 'delete', '--group', 'hers', '--yes')
 
@@ -69,15 +71,10 @@ class Acls(unittest.TestCase):
         self.assertEqual(self.read(topic, 'hidden'), b'x')
         self.ctl('acl', 'allow', '--principal', 'alice', '--operation', 'read', '--group', 'hidden')
         self.addCleanup(self.ctl, 'acl', 'delete', '--group', 'hidden', '--yes')
-        until_equal(lambda: self.read(topic, 'hidden'), 'GROUP_AUTHORIZATION_FAILED')
+        self.assertEqual(self.read(topic, 'hidden'), 'GROUP_AUTHORIZATION_FAILED')
 
-        # Any broker may have refused the consumer. The group's coordinator can get the ACL later.
-        until_equal(
-            lambda: json.loads(self.ctl('topic', 'trace', topic, '--where', 'offset == 0', '-o', 'json'))[
-                'groups_complete'
-            ],
-            False,
-        )
+        trace = json.loads(self.ctl('topic', 'trace', topic, '--where', 'offset == 0', '-o', 'json'))
+        self.assertFalse(trace['groups_complete'])
         listed = {
             it['group']: (it['members'], it['lag'])
             for it in json.loads(self.ctl('group', 'list', '-o', 'json'))

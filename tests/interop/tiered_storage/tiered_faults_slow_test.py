@@ -4,7 +4,8 @@ import pathlib
 import shutil
 import unittest
 
-from harness.fault_harness import Load, await_healthy
+from harness.control import await_settled
+from harness.fault_harness import Load
 from harness.server import Folder
 from harness.tiered_storage import (
     await_offloaded,
@@ -68,7 +69,7 @@ class TieredFaults(unittest.TestCase):
         return load
 
     def await_progress(self, load):
-        await_healthy(self, self.data)
+        await_settled(self.data)
         self.assertIsNotNone(load.await_each(), load.failed)
         for partition, count in enumerate([len(offsets) for offsets in load.acknowledged.values()]):
             await_offloaded(self.server, TOPIC, count, partition)

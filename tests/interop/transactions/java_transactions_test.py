@@ -10,6 +10,7 @@ import subprocess
 import unittest
 
 from harness import apache_kafka, clients, fault_harness
+from harness.control import await_settled
 from harness.server import die_with_parent, serve
 from harness.transactions import producer, read
 
@@ -74,7 +75,7 @@ class JavaTransactions(unittest.TestCase):
 
         self.assertIsNotNone(killed)
         fault_harness.run_ctl(self, self.data_dir, 'fault', 'broker', 'start', killed)
-        fault_harness.await_healthy(self, self.data_dir)
+        await_settled(self.data_dir)
 
         values = read(self.server, 'java-output', 0, total)
         self.assertEqual([int(value) for value in values], list(range(total)))

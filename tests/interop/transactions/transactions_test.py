@@ -13,6 +13,7 @@ import unittest
 import confluent_kafka
 
 from harness import clients, fault_harness
+from harness.control import await_settled
 from harness.server import serve
 from harness.transactions import TIMEOUT, producer, read
 
@@ -159,7 +160,7 @@ class Transactions(unittest.TestCase):
             fault_harness.run_ctl(self, self.data_dir, 'fault', 'broker', 'kill', broker)
             self.assertTrue(copy.await_more(rng.randrange(1000)), copy.failed)
             fault_harness.run_ctl(self, self.data_dir, 'fault', 'broker', 'start', broker)
-            fault_harness.await_healthy(self, self.data_dir)
+            await_settled(self.data_dir)
 
         copy.join(4 * TIMEOUT)
         self.assertEqual(copy.copied, PARTITIONS * each, copy.failed)

@@ -1,6 +1,7 @@
 #include "session/local/services/document_service.h"
 
 #include "api/acl_text.h"
+#include "api/commands/metadata_commands.h"
 #include "api/commands/security_commands.h"
 #include "api/documents/pipeline_specs.h"
 #include "api/documents/resource_diff.h"
@@ -149,14 +150,14 @@ public:
         if (lagging_.empty()) return done_({});
 
         const auto waited = interval * polls_++;
-        if (waited == std::chrono::seconds(1)) {
+        if (waited == std::chrono::seconds(1) && cluster_.network_rules->defers_clients) {
             base::log::warn("cluster", "Clients wait until broker {} has the declared users and ACLs.",
                             *lagging_.begin());
         }
         if (waited > node_start_timeout) {
             return done_(base::Error(
                 base::ErrorCategory::aborted,
-                fmt::format("Broker {} has not loaded the declared users and ACLs in time. Check its disk.",
+                fmt::format("Broker {} has not loaded the latest metadata in time. Check its disk.",
                             *lagging_.begin())));
         }
 
@@ -190,6 +191,13 @@ private:
 } // namespace
 
 void DocumentService::register_commands(router::CommandRouter& router) {
+    router.add<api::AwaitMetadata>(cluster_.when_running(), [this](api::RequestId request_id, auto) {
+        const auto respond = [this, request_id](const base::Result<>& loaded) {
+            cluster_.responder.respond(request_id, loaded);
+        };
+        std::make_shared<MetadataBarrier>(cluster_, respond)->poll();
+    });
+
     router.decorate<api::DumpResources>({}, [this](api::RequestId request_id, api::DumpResources command,
                                                    const router::CommandRouter::Handler& next) {
         const auto add_layout = [this, request_id](api::ResponseBody body) {

@@ -1,7 +1,7 @@
 #pragma once
 // DocumentService creates the resources that the cluster's document declares, at every start and before the
-// cluster counts as running. It deletes nothing. It also adds the layout to a dump. Thread: control.
-// Source: decision 0071.
+// cluster counts as running. It deletes nothing. It also adds the layout to a dump, and handles
+// AwaitMetadata, for which a start waits too. Thread: control. Source: decision 0071.
 
 #include "api/commands/resource_commands.h"
 #include "session/local/cluster_context.h"
