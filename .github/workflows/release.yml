@@ -7,8 +7,9 @@ on:
 permissions:
   contents: read
 jobs:
+  # Every group of tests/groups.txt must pass, without a skipped test.
   tests:
-    uses: ./.github/workflows/tests.yml
+    uses: ./.github/workflows/nightly.yml
 
   package:
     strategy:

@@ -44,6 +44,7 @@ if(RIPARIUM_SANITIZE)
     set(CMAKE_CXX_FLAGS_DEBUG "-Og -g1")
     add_link_options(-fsanitize=${RIPARIUM_SANITIZE})
     add_compile_definitions(RIPARIUM_SANITIZED)
+    set(RIPARIUM_TEST_LAUNCHER "${CMAKE_SOURCE_DIR}/tests/sanitized")
 endif()
 if(RIPARIUM_SANITIZE MATCHES "address")
     # These find what stays within its allocation, such as the value of an empty optional.
@@ -176,12 +177,12 @@ endfunction()
 
 # riparium_test(NAME command ...): a test that runs without privileges, also if root starts it.
 function(riparium_test name)
-    add_test(NAME "${name}" COMMAND "${CMAKE_SOURCE_DIR}/tests/unprivileged" ${ARGN})
+    add_test(NAME "${name}" COMMAND ${RIPARIUM_TEST_LAUNCHER} "${CMAKE_SOURCE_DIR}/tests/unprivileged" ${ARGN})
 endfunction()
 
 # riparium_root_test(NAME command ...): the test NAME_as_root, which needs root and has its own network namespace.
 function(riparium_root_test name)
-    add_test(NAME "${name}_as_root" COMMAND "${CMAKE_SOURCE_DIR}/tests/isolate" ${ARGN})
+    add_test(NAME "${name}_as_root" COMMAND ${RIPARIUM_TEST_LAUNCHER} "${CMAKE_SOURCE_DIR}/tests/isolate" ${ARGN})
     set_tests_properties("${name}_as_root" PROPERTIES LABELS root TIMEOUT 900)
 endfunction()
 
@@ -191,7 +192,7 @@ function(riparium_cluster_test name)
     if(NOT name MATCHES "_slow$")
         list(PREPEND ARGN "${CMAKE_SOURCE_DIR}/tests/unprivileged")
     endif()
-    add_test(NAME "${name}" COMMAND ${RIPARIUM_ISOLATE} ${ARGN})
+    add_test(NAME "${name}" COMMAND ${RIPARIUM_TEST_LAUNCHER} ${RIPARIUM_ISOLATE} ${ARGN})
     if(NOT RIPARIUM_ISOLATE)
         set_tests_properties("${name}" PROPERTIES RESOURCE_LOCK clusters)
     endif()
@@ -206,8 +207,6 @@ function(riparium_tests)
     endif()
     if(RIPARIUM_SANITIZE) # they cost up to ten times the time
         math(EXPR ARG_TIMEOUT "${ARG_TIMEOUT} * 10")
-        list(APPEND ARG_ENVIRONMENT "TSAN_OPTIONS=suppressions=${CMAKE_SOURCE_DIR}/tests/tsan.supp"
-                                    "LSAN_OPTIONS=suppressions=${CMAKE_SOURCE_DIR}/tests/lsan.supp")
     endif()
     list(PREPEND ARG_ENVIRONMENT QT_QPA_PLATFORM=offscreen "XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state"
                                  "XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/cache" RIPARIUM_SECRET_STORE=file)

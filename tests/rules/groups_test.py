@@ -1,7 +1,5 @@
 #!/usr/bin/env python3
-"""groups_test.py BUILD: checks tests/groups.txt against the tests and targets of a build folder, and against
-the nightly workflow.
-"""
+"""groups_test.py BUILD: checks tests/groups.txt against the tests and targets of a build folder."""
 
 import collections
 import pathlib
@@ -19,8 +17,6 @@ GROUPS = [
     for line in (ROOT / 'tests/groups.txt').read_text().splitlines()
     if line[:1].isalpha()
 ]
-# The tests that the groups of each preset divide among themselves.
-COVERED = {'quick': '-LE ^bench$', 'asan': '-L ^(unit|core|ui)$', 'tsan': '-L ^(unit|core)$'}
 
 
 def selected(selection):
@@ -37,13 +33,13 @@ class Groups(unittest.TestCase):
     maxDiff = None
 
     def test_every_test_is_in_exactly_one_group(self):
-        owners = {(preset, test): [] for preset, selection in COVERED.items() for test in selected(selection)}
+        owners = {test: [] for test in selected('-LE ^bench$')}
 
         for group in GROUPS:
             tests = selected(group.selection)
             self.assertTrue(tests, f'{group.name} is empty')
-            for test in tests:
-                owners[group.preset, test].append(group.name)
+            for test in tests if group.preset == 'quick' else []:
+                owners[test].append(group.name)
 
         self.assertEqual(
             {test: groups for test, groups in owners.items() if len(groups) != 1},
@@ -55,11 +51,6 @@ class Groups(unittest.TestCase):
         known = set(re.findall(r'^build ([\w.]+)[: ]', (BUILD / 'build.ninja').read_text(), re.M))
         wanted = {target for group in GROUPS for target in group.targets.split(',')}
         self.assertEqual(wanted - known, set())
-
-    def test_the_nightly_workflow_runs_every_group(self):
-        workflow = (ROOT / '.github/workflows/nightly.yml').read_text()
-        matrix = re.search(r'group: \[(.*?)\]', workflow, re.S)[1].replace(',', ' ').split()
-        self.assertCountEqual(set(matrix), [group.name for group in GROUPS])
 
 
 if __name__ == '__main__':

@@ -3,7 +3,7 @@
 
 import unittest
 
-from tiny_project import TinyProject
+from tiny_project import ROOT, TinyProject
 
 LABELS = 'bench', 'slow', 'unit', 'interop'
 PROJECT = f"""enable_testing()
@@ -39,13 +39,22 @@ class Runner(TinyProject):
         self.assertEqual(self.run_tests(), ('2 passed, 0 failed', ['interop', 'unit']))
         self.assertEqual(self.run_tests(unit=1, code=1), ('1 passed, 1 failed', ['interop', 'unit']))
 
+    def test_a_pattern_selects_tests_by_name(self):
+        self.assertEqual(self.run_tests('-R', '^(unit|slow)'), ('2 passed, 0 failed', ['slow', 'unit']))
+
+    def test_a_report_of_any_process_fails_a_sanitized_test(self):
+        write_report = 'echo overflow > "$(echo "$ASAN_OPTIONS" | cut -d = -f 2 | cut -d : -f 1).7"'
+        self.assertIn('overflow', self.call(ROOT / 'tests/sanitized', 'sh', '-c', write_report, code=1))
+        self.call(ROOT / 'tests/sanitized', 'sh', '-c', 'exit 77', code=77)
+
     def test_a_finished_build_is_tested_on_a_full_disk(self):
         self.run_tests()
         self.fake('df', 'echo 1')
         self.assertEqual(self.run_tests('--group', 'long'), ('1 passed, 0 failed', ['slow']))
 
-    def test_a_skipped_test_fails_only_in_ci(self):
+    def test_a_skipped_test_fails_in_ci_and_in_a_named_group(self):
         self.assertEqual(self.run_tests(unit=77)[0], '1 passed, 0 failed')
+        self.assertEqual(self.run_tests('--group', 'long', slow=77, code=1)[0], '0 passed, 1 failed')
         self.assertEqual(self.run_tests(unit=77, ci='true', code=1)[0], '1 passed, 1 failed')
 
     def test_an_ordinary_user_runs_the_tests_that_need_root_only_on_request_or_in_ci(self):
