@@ -7,7 +7,7 @@ import os
 import subprocess
 import tempfile
 
-MAX_MUTATIONS = 100_000
+MAX_MUTATIONS = 200_000
 QUICK_SECONDS = 0.1  # Quick functions of one file share a process, because starting it is most of their cost.
 
 
