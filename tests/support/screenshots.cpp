@@ -1,13 +1,16 @@
-// riparium_screenshots FOLDER: takes the pictures of the user guide. The window runs without a display, on a
-// real cluster with load generators. tests/screenshots --docs builds and runs it.
+// riparium_screenshots FOLDER: takes the pictures of the user guide. The window runs without a display, on
+// real clusters with load generators. tests/screenshots --docs builds and runs it.
 
 #include "api/commands/fault_commands.h"
 #include "api/commands/load_generator_commands.h"
+#include "api/commands/security_commands.h"
 #include "api/commands/topic_commands.h"
 #include "app/sessions.h"
 #include "support/offscreen.h"
 #include "ui/core/style/language.h"
 #include "ui/core/style/theme.h"
+#include "ui/features/planning/planned_changes.h"
+#include "ui/features/planning/planning_actions.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/standard_panes.h"
 
@@ -63,7 +66,7 @@ public:
     Screenshots(ui::MainWindow& window, ui::ClusterContext& cluster, const QString& folder)
         : window_(window), cluster_(cluster), folder_(folder) {}
 
-    void takeAll() {
+    void takeOfPlaintextCluster() {
         waitUntil("the cluster to start", [this] { return cluster_.isRunning(); });
         startService("orders", 6, "order-service", orders_per_second, "billing", 3);
         startService("payments", 3, "checkout", 150, "fraud-detection", 1);
@@ -93,9 +96,38 @@ public:
         cluster_.go(u"dashboards"_s);
         produceFor(15);
         save(u"dashboards.png"_s);
+
+        takePlan();
+    }
+
+    void takeOfSecuredCluster() {
+        waitUntil("the cluster to start", [this] { return cluster_.isRunning(); });
+        startService("orders", 6, "order-service", orders_per_second, "billing", 1);
+
+        const api::Acl readsTopic{.resource = {api::ResourceKind::topic, "orders"},
+                                  .principal = "User:alice"};
+        const api::Acl readsAsGroup{.resource = {api::ResourceKind::group, "alice"},
+                                    .principal = "User:alice"};
+        execute(api::SetUser{.name = "alice", .password = "only-for-this-picture"});
+        execute(api::AddAcls{{readsTopic, readsAsGroup}});
+
+        cluster_.go(u"security"_s);
+        produceFor(3);
+        save(u"access.png"_s);
     }
 
 private:
+    void takePlan() {
+        ui::PlannedChanges& changes = ui::PlannedChanges::of(cluster_.bridge());
+        cluster_.go(u"home"_s);
+        ui::planChange(cluster_, api::change::AddBrokers{{"a", "b", "c"}}, &window_);
+        ui::planChange(cluster_, api::change::Balance{}, &window_);
+        waitUntil("the plan", [&] { return changes.previewer().isCurrent(); });
+
+        save(u"plan.png"_s);
+        changes.discard();
+    }
+
     void execute(api::Command command) {
         std::optional<api::ResponseBody> response;
         QObject context;
@@ -151,20 +183,32 @@ private:
     QDir folder_;
 };
 
-void takeScreenshots(const QString& document, const QString& folder) {
+void takeScreenshots(const QDir& home, const QString& folder) {
     const ui::SessionFactory sessions = app::engineSessions();
-    api::ClusterLayout layout = *api::preset("ha");
-    layout.name = "shop";
-    if (!sessions.save(document, layout)) throw std::runtime_error("Cannot write the cluster document");
-
     ui::PaneRegistry registry;
     ui::addStandardPanes(registry);
     ui::MainWindow window(sessions, std::move(registry));
     window.resize(1280, 800);
     window.show();
-    ui::ClusterContext* cluster = window.openDocument(document, true);
-    if (!cluster) throw std::runtime_error("Cannot open the cluster document");
-    Screenshots(window, *cluster, folder).takeAll();
+
+    const auto start = [&](const api::ClusterLayout& layout) -> ui::ClusterContext& {
+        const QString document = home.filePath(QString::fromStdString(layout.name + ".riparium"));
+        if (!sessions.save(document, layout)) throw std::runtime_error("Cannot write the cluster document");
+
+        ui::ClusterContext* cluster = window.openDocument(document, true);
+        if (!cluster) throw std::runtime_error("Cannot open the cluster document");
+        return *cluster;
+    };
+
+    api::ClusterLayout shop = *api::preset("ha");
+    shop.name = "shop";
+    Screenshots(window, start(shop), folder).takeOfPlaintextCluster();
+
+    api::ClusterLayout secured = *api::preset("ha");
+    secured.name = "secure-shop";
+    secured.listeners = {.plaintext = false, .scram = true, .in_cluster_tls = true};
+    secured.broker_config["allow.everyone.if.no.acl.found"] = "false";
+    Screenshots(window, start(secured), folder).takeOfSecuredCluster();
 }
 
 } // namespace
@@ -190,7 +234,7 @@ int main(int argc, char** argv) {
     ui::style::Theme::instance().setMode(ui::style::Theme::Mode::light);
 
     try {
-        takeScreenshots(home.filePath(u"shop.riparium"_s), QApplication::arguments().at(1));
+        takeScreenshots(QDir(home.path()), QApplication::arguments().at(1));
     } catch (const std::runtime_error& error) {
         qWarning("%s.", error.what());
         return 1;
