@@ -151,9 +151,10 @@ base::Result<> read_context_secrets(const Invocation& call, api::Context& contex
     return {};
 }
 
-/// Only its ID protects a production cluster at its other addresses.
-void identify_production_cluster(const api::Context& context) {
-    if (!context.production || !contexts::recorded_cluster_id(context).empty()) return;
+/// Only its ID protects a read-only or production cluster at its other addresses.
+void identify_protected_cluster(const api::Context& context) {
+    if ((!context.production && !context.read_only) || !contexts::recorded_cluster_id(context).empty())
+        return;
 
     if (contexts::iam_host_warning(context).empty()) {
         BlockingSession cluster(ClusterSelection{{}, context}, BlockingSession::Rows::without,
@@ -199,7 +200,7 @@ int edit_and_save_context(const Invocation& call, api::Context context, const st
 
     if (const auto saved = store.save(context); !saved) return report_failure(saved.error().detail);
 
-    identify_production_cluster(context);
+    identify_protected_cluster(context);
     return report_done(confirmation);
 }
 

@@ -148,8 +148,17 @@ base::Result<> check_other_contexts(const api::Context& context, const std::stri
     if (effect == api::Effect::reads || context.independent) return {};
 
     const ContextStore store;
-    const auto saved = store.list();
+    std::vector<std::string> damaged;
+    const auto saved = store.list(&damaged);
     if (!saved) return saved.error();
+
+    if (!damaged.empty()) {
+        return base::Error(
+            base::ErrorCategory::refused,
+            fmt::format("Nothing was changed, because the file of the context {0} is damaged, and may "
+                        "protect this cluster. Repair it, or run 'ripariumctl context delete {0}'.",
+                        damaged.front()));
+    }
 
     const std::string id =
         cluster_id.empty() ? recorded_cluster_id(context) : sanitized_cluster_id(cluster_id);

@@ -28,7 +28,7 @@ base::Result<std::string> accept_refused_cluster_id(const api::Context& context)
 /// Read-only and production belong to the cluster, however it is reached. Fails with `refused` if another
 /// saved context of this cluster is read-only, or is production while `context` is not and the effect
 /// destroys. Where an ID is not known yet, a common bootstrap server identifies the cluster. Without servers,
-/// the URL of the schema registry does.
+/// the URL of the schema registry does. It also fails while the file of any context is damaged.
 base::Result<> check_other_contexts(const api::Context& context, const std::string& cluster_id,
                                     api::Effect effect);
 

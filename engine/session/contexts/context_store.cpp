@@ -283,7 +283,7 @@ fs::path ContextStore::default_folder() {
 
 ContextStore::ContextStore(fs::path folder) : folder_(std::move(folder)) {}
 
-base::Result<std::vector<api::Context>> ContextStore::list() const {
+base::Result<std::vector<api::Context>> ContextStore::list(std::vector<std::string>* damaged) const {
     std::error_code error;
     const std::vector<std::string> names = context_names(folder_, error);
     if (error && error != std::errc::no_such_file_or_directory)
@@ -293,8 +293,8 @@ base::Result<std::vector<api::Context>> ContextStore::list() const {
     for (const std::string& name : names) {
         auto file = read_context_file(folder_, name);
         if (!file) {
-            base::log::warn("contexts", "{}",
-                            file.error().detail); // One damaged file must not hide the others.
+            base::log::warn("contexts", "{}", file.error().detail);
+            if (damaged) damaged->push_back(name);
             continue;
         }
 

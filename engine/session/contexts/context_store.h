@@ -16,8 +16,9 @@ public:
     static std::filesystem::path default_folder();
     explicit ContextStore(std::filesystem::path folder = default_folder());
 
-    /// Sorted by name, without secrets. It never uses the keyring.
-    base::Result<std::vector<api::Context>> list() const;
+    /// Sorted by name, without secrets. It never uses the keyring. A damaged file is left out, and its name
+    /// is added to `damaged`.
+    base::Result<std::vector<api::Context>> list(std::vector<std::string>* damaged = nullptr) const;
     /// Includes the secrets. For an unknown name, the error lists the known ones.
     base::Result<api::Context> load(const std::string& name) const;
     /// Adds the stored secrets that `context.secret_keys` names, for testing an edited context.

@@ -1,6 +1,7 @@
 """An external cluster has other operators, topics that ACLs hide, and more than one way to reach it."""
 
 import os
+import pathlib
 import unittest
 
 from confluent_kafka.admin import AdminClient, ConfigResource
@@ -103,6 +104,17 @@ class SharedCluster(plan_case.PlanTest):
             until(lambda: 'cordoned' in self.ctl('status').stdout, 'the cordon is shown')
             self.assertIn('broker 4, which is cordoned', self.ctl('reassign orders 0 4,2,3', code=1).stderr)
 
+    def test_a_new_context_protects_its_cluster_behind_an_alias_and_when_it_is_damaged(self):
+        alias = self.server.ready['default_port']
+        run_cli('context', 'create', 'prod', '-b', alias)
+        self.addCleanup(run_cli, 'context', 'delete', 'prod')
+        create = 'topic', 'create', 'new', '-b', self.bootstrap
+        self.assertIn('read-only context prod', run_cli(*create, code=1).stderr)
+
+        (file,) = pathlib.Path(os.environ['XDG_CONFIG_HOME']).rglob('prod.json')
+        file.write_text('{')
+        self.assertIn('context prod is damaged', run_cli(*create, code=1).stderr)
+
     def test_read_only_and_production_hold_at_any_address_of_the_cluster(self):
         first, second, *_ = self.bootstrap.split(',')
         self.ctl('topic create orders')
@@ -111,7 +123,7 @@ class SharedCluster(plan_case.PlanTest):
         self.addCleanup(run_cli, 'context', 'delete', 'prod', 'other')
         self.assertIn(
             'read-only context prod', run_cli('topic', 'create', 'new', '-b', second, code=1).stderr
-        )  # It has never connected.
+        )
         self.assertNotIn('Warning', run_cli('context', 'set', 'prod', '--production').stderr)
 
         def assert_refused(line, message):
