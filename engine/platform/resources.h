@@ -30,6 +30,10 @@ MachineMemory machine_memory();
 /// memory.
 void set_allocator_thresholds(int mmap_bytes, int trim_bytes);
 
+/// Returns the allocator's free pages to the system, also those between blocks in use. Other threads that
+/// allocate can wait for some milliseconds.
+void release_free_memory();
+
 /// Raises the limit of open files as far as allowed. Every active log holds one, so the usual 1024 is too
 /// low.
 void raise_file_limit();

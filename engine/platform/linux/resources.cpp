@@ -55,6 +55,10 @@ void set_allocator_thresholds(int mmap_bytes, int trim_bytes) {
     (void)::mallopt(M_TRIM_THRESHOLD, trim_bytes);
 }
 
+void release_free_memory() {
+    (void)::malloc_trim(0);
+}
+
 void raise_file_limit() {
     rlimit limit{};
     if (::getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur == limit.rlim_max) return;

@@ -3,6 +3,7 @@
 #include "api/commands/wire_commands.h"
 #include "io/net/peer_user.h"
 #include "metrics/exposition.h"
+#include "platform/resources.h"
 #include "services/monitoring/log_files.h"
 #include "services/monitoring/machine.h"
 
@@ -108,6 +109,9 @@ void Monitor::tick() {
 
     update_exporters(aggregator_.snapshot().brokers);
     recorder_.record(last_tick_s_, aggregator_.points());
+
+    // Otherwise the process would keep the memory of its largest cluster or of its heaviest load.
+    if (last_tick_s_ % 60 == 0) platform::release_free_memory();
 }
 
 void Monitor::update_exporters(const std::vector<api::BrokerRow>& brokers) {

@@ -334,6 +334,7 @@ void Lifecycle::finish_stop() {
     failure_.reset();
     stop_step_.reset();
     on_stopped_();
+    platform::release_free_memory();
 }
 
 void Lifecycle::set_state(api::ClusterState state, std::string failure) {
