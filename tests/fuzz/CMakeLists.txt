@@ -7,7 +7,7 @@ target_include_directories(riparium_fuzz PUBLIC "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_fuzz PUBLIC riparium_wire riparium_serde riparium_security riparium_tiering)
 riparium_batches(riparium_fuzz 36 standard)
 
-# The pure sources of the gateway are compiled here: linking the gateway would build the whole engine with clang.
+# The pure sources of the gateway are compiled here: linking the gateway would build all of it with clang.
 add_library(riparium_aws_fuzz STATIC aws_fuzz.cpp aws_fuzz.h "${CMAKE_SOURCE_DIR}/engine/aws/gateway/encodings.cpp"
                                      "${CMAKE_SOURCE_DIR}/engine/aws/gateway/shape.cpp"
                                      "${CMAKE_SOURCE_DIR}/engine/aws/gateway/cloudwatch/cbor.cpp"
@@ -21,11 +21,17 @@ target_include_directories(riparium_client_fuzz PUBLIC "${CMAKE_SOURCE_DIR}/test
 target_link_libraries(riparium_client_fuzz PUBLIC riparium_client)
 riparium_batches(riparium_client_fuzz 36 standard)
 
-riparium_tests(LABEL unit LINKS riparium_fuzz riparium_aws_fuzz riparium_client_fuzz riparium_test_support)
+add_library(riparium_files_fuzz STATIC files_fuzz.cpp files_fuzz.h)
+target_include_directories(riparium_files_fuzz PUBLIC "${CMAKE_SOURCE_DIR}/tests")
+target_link_libraries(riparium_files_fuzz PUBLIC riparium_containers riparium_planner riparium_scenarios_api)
+
+riparium_tests(LABEL unit LINKS riparium_fuzz riparium_aws_fuzz riparium_client_fuzz riparium_files_fuzz riparium_test_support)
 
 if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
+    add_custom_target(fuzzers)
     function(riparium_fuzzer name entry)
         add_executable(${name} fuzz_main.cpp)
+        add_dependencies(fuzzers ${name})
         target_compile_definitions(${name} PRIVATE RIPARIUM_FUZZ=${entry})
         target_compile_options(${name} PRIVATE -fsanitize=fuzzer)
         target_link_options(${name} PRIVATE -fsanitize=fuzzer)
@@ -41,8 +47,13 @@ if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
     riparium_fuzzer(policy_fuzz read_policy riparium_aws_fuzz)
     riparium_fuzzer(import_fuzz import_template riparium_aws_fuzz)
     riparium_fuzzer(client_fuzz talk_to_any_broker riparium_client_fuzz)
+    riparium_fuzzer(filter_fuzz match_filter riparium_files_fuzz)
+    riparium_fuzzer(template_fuzz render_template riparium_files_fuzz)
+    riparium_fuzzer(plan_fuzz read_plan_file riparium_files_fuzz)
+    riparium_fuzzer(container_fuzz read_container_settings riparium_files_fuzz)
+    riparium_fuzzer(document_fuzz read_cluster_file riparium_files_fuzz)
 endif()
 
-# A short run of libFuzzer under sanitizers, built on its own with clang.
-add_test(NAME fuzz/libfuzzer COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/run" 10)
-set_tests_properties(fuzz/libfuzzer PROPERTIES LABELS fuzz SKIP_RETURN_CODE 77 TIMEOUT 3600 RUN_SERIAL ON)
+# Five minutes of each fuzzer under sanitizers, built on its own with clang.
+add_test(NAME fuzz/libfuzzer COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/run" 300)
+set_tests_properties(fuzz/libfuzzer PROPERTIES LABELS fuzz SKIP_RETURN_CODE 77 TIMEOUT 10800 RUN_SERIAL ON)

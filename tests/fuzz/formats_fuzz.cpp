@@ -3,7 +3,6 @@
 #include "base/assert.h"
 #include "serde/avro/avro_schema.h"
 #include "serde/byte_reader.h"
-#include "serde/filter.h"
 #include "serde/json_writer.h"
 #include "serde/protobuf/protobuf_schema.h"
 #include "serde/record_draft.h"
@@ -72,17 +71,6 @@ void read_json(const std::string& text) {
                     "pretty-printed JSON is invalid");
 }
 
-void evaluate_filter(const std::string& text) {
-    const auto parsed = serde::Filter::parse(text);
-    const auto* filter = std::get_if<serde::Filter>(&parsed);
-    if (!filter) return;
-    serde::RecordFields record;
-    record.key = base::as_bytes("7");
-    record.value = base::as_bytes(R"({"a":[1,2,{"b":null}],"b":"x","c":1e400})");
-    record.headers.emplace_back("a", std::nullopt);
-    (void)filter->matches(record);
-}
-
 serde::ProtobufSchema::ParseResult parse_proto(const std::string& text) {
     const auto import = [](const std::string&) {
         return std::string("syntax = \"proto3\"; message Money { int64 cents = 1; }");
@@ -102,7 +90,7 @@ void read_anything(const std::uint8_t* data, std::size_t size) {
     const std::string text(base::as_text(rest));
 
     constexpr auto without_schema = static_cast<std::uint8_t>(Format::avro);
-    const auto what = static_cast<std::uint8_t>(data[0] % (without_schema + 6));
+    const auto what = static_cast<std::uint8_t>(data[0] % (without_schema + 5));
     if (what < without_schema) return read_payload(rest, static_cast<Format>(what));
 
     switch (what - without_schema) {
@@ -114,8 +102,6 @@ void read_anything(const std::uint8_t* data, std::size_t size) {
         return read_with_protobuf(serde::ProtobufSchema::from_descriptors(first), second);
     case 3:
         return read_json(text);
-    case 4:
-        return evaluate_filter(text);
     default:
         (void)serde::parse_json_record(text);
     }

@@ -20,7 +20,6 @@ private slots:
     void mutated_inputs_keep_the_invariants() {
         const std::string samples[] = {
             R"({"a":[1,-2.5e3,{"b":null}],"b":"\u00e9","b":true})",
-            R"($.a[*] > 1 && ($.b == "x" || !key) || headers.a ~ 'b')",
             R"({"type":"array","items":"long"})" + std::string("\x04\x02\x04\x00", 4),
             "syntax = \"proto3\"; message A { int64 a = 1; repeated A b = 2; }" +
                 std::string("\x08\x07\x12\x00", 4),

@@ -4,6 +4,7 @@
 #include "fuzz/aws_fuzz.h"
 #include "fuzz/client_fuzz.h"
 #include "fuzz/decoder_fuzz.h"
+#include "fuzz/files_fuzz.h"
 #include "fuzz/formats_fuzz.h"
 #include "fuzz/login_fuzz.h"
 #include "fuzz/schema_fuzz.h"

@@ -2,6 +2,7 @@
 
 #include "base/rng.h"
 #include "fuzz/aws_fuzz.h"
+#include "fuzz/files_fuzz.h"
 #include "fuzz/schema_fuzz.h"
 #include "fuzz/tiering_fuzz.h"
 #include "support/test_program.h"
@@ -40,6 +41,17 @@ private slots:
     void mutated_policies_keep_the_invariants() { mutate_seeds("policy_fuzz", fuzz::read_policy); }
     void mutated_templates_keep_the_invariants() { mutate_seeds("import_fuzz", fuzz::import_template); }
     void mutated_schemas_keep_the_invariants() { mutate_seeds("schema_fuzz", fuzz::use_any_schema, 300); }
+    void mutated_filters_keep_the_invariants() { mutate_seeds("filter_fuzz", fuzz::match_filter); }
+    void mutated_record_templates_keep_the_invariants() {
+        mutate_seeds("template_fuzz", fuzz::render_template, 300);
+    }
+    void mutated_plans_keep_the_invariants() { mutate_seeds("plan_fuzz", fuzz::read_plan_file); }
+    void mutated_container_settings_keep_the_invariants() {
+        mutate_seeds("container_fuzz", fuzz::read_container_settings);
+    }
+    void mutated_cluster_files_keep_the_invariants() {
+        mutate_seeds("document_fuzz", fuzz::read_cluster_file, 100);
+    }
     void mutated_remote_log_metadata_keeps_the_invariants() {
         mutate_seeds("tiering_fuzz", fuzz::replay_remote_log_metadata);
     }
