@@ -120,12 +120,13 @@ consumer = Consumer(
         'group.id': 'billing',
         'enable.auto.offset.store': False,
         'enable.auto.commit': 'no-commits' not in TRAITS,
-        'auto.commit.interval.ms': 110_000 if 'rare-commits' in TRAITS else 5_000,
+        'auto.commit.interval.ms': 85_000 if 'rare-commits' in TRAITS else 5_000,
         'auto.offset.reset': 'latest' if 'latest' in TRAITS else 'earliest',
     }
 )
 consumer.subscribe(['orders'], **({'on_assign': seek_to_own_offsets} if 'offset-first' in TRAITS else {}))
-signal.signal(signal.SIGTERM, stop)
+if 'rare-commits' not in TRAITS:  # A graceful stop would commit.
+    signal.signal(signal.SIGTERM, stop)
 
 while not stopping.is_set():
     producer.poll(0)
