@@ -21,6 +21,17 @@ target_link_libraries(riparium_ui
            riparium_scenarios_api riparium_planner riparium_platform riparium_widgets
     PRIVATE Qt6::Charts Qt6::Svg)
 
+if(RIPARIUM_SANITIZE MATCHES "thread")
+    set(qt_threads "${CMAKE_SOURCE_DIR}/tests/support/qt_threads.cpp")
+    add_library(riparium_qt_threads STATIC "${qt_threads}")
+    target_link_libraries(riparium_qt_threads PRIVATE Qt6::Core)
+    target_link_libraries(riparium_ui PRIVATE riparium_qt_threads)
+
+    file(STRINGS "${qt_threads}" symbols REGEX "\"_Z")
+    list(TRANSFORM symbols REPLACE ".*\"(.+)\"" "LINKER:--wrap=\\1")
+    target_link_options(riparium_qt_threads INTERFACE ${symbols})
+endif()
+
 # The user guide keeps its paths from the repository, so that its relative links also work in the Help window.
 file(GLOB guide CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/resources/guide/*.md" "${CMAKE_SOURCE_DIR}/resources/screenshots/*.png"
      "${CMAKE_SOURCE_DIR}/engine/docs/fidelity/*.md")
