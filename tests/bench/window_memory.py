@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Measures the resident memory of a window with the sample: over time, or while its cluster grows to 30
+"""Measures the resident heap of a window with the sample: over time, or while its cluster grows to 30
 brokers and shrinks again. It needs Xvfb. Run it through tests/isolate.
 """
 
@@ -36,7 +36,7 @@ def window_with_sample():
 
         def resident_mib():
             status = pathlib.Path(f'/proc/{window.pid}/status').read_text()
-            return int(re.search(r'VmRSS:\s*(\d+)', status)[1]) / 1024
+            return int(re.search(r'RssAnon:\s*(\d+)', status)[1]) / 1024
 
         with running(BIN / 'riparium', '--start', document) as window:
             await_settled(data)

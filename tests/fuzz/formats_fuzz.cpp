@@ -3,6 +3,8 @@
 #include "base/assert.h"
 #include "serde/avro/avro_schema.h"
 #include "serde/byte_reader.h"
+#include "serde/decoder.h"
+#include "serde/json_path.h"
 #include "serde/json_writer.h"
 #include "serde/protobuf/protobuf_schema.h"
 #include "serde/record_draft.h"
