@@ -40,7 +40,7 @@ def window_with_sample():
 
         with running(BIN / 'riparium', '--start', document) as window:
             await_settled(data)
-            ctl('topic create orders:6')
+            ctl(f'topic create orders:6 -c retention.bytes={64 << 20} -c segment.bytes={16 << 20}')
             ctl('workload produce orders --name order-service --rate 50 --keys 200')
             ctl('workload consume orders --group sample-billing')
             yield ctl, resident_mib

@@ -272,6 +272,19 @@ private slots:
         QCOMPARE(api::replica_counts_by_broker(it.replay.rows()).at(1).leaders.user, 5000);
     }
 
+    void samples_of_logs_are_forgotten_with_their_time() {
+        ReplayRig it(1);
+        ui::RecordedLogs logs;
+        for (const ui::Moment moment : {10, 20, 30}) logs.sample(it.bridge->rows(), moment, {});
+        logs.forgetBefore(25);
+
+        for (const ui::Moment moment : {15, 25}) {
+            api::RowStore past = it.bridge->rows();
+            logs.seek(past, moment);
+            QCOMPARE(past.partitions.begin()->second.offsets_unknown, moment == 15);
+        }
+    }
+
     void any_order_of_seeks_gives_the_rows_of_that_moment() {
         std::mt19937 random(59);
         ui::RowVersions<int, int> versions;

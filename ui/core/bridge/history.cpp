@@ -234,6 +234,7 @@ void History::prune() {
     checkpoints_.front().moment = std::max(start(), oldest);
 
     rows_.forgetBefore(start());
+    logs_.forgetBefore(start());
     steps_.forgetBefore(start());
 
     const qint64 startMs = start() / moments_per_ms;

@@ -69,10 +69,16 @@ void RecordedLogs::sample(const api::RowStore& live, Moment moment, const std::s
         if (const api::GroupRow* group = shownGroupOf(live, name)) next.addCommits(*group);
 
     entries_ += next.entries;
-    while (entries_ > max_entries) {
-        entries_ -= samples_.front().entries;
-        samples_.pop_front();
-    }
+    while (entries_ > max_entries) dropOldest();
+}
+
+void RecordedLogs::forgetBefore(Moment moment) {
+    while (samples_.size() > 1 && samples_[1].moment <= moment) dropOldest();
+}
+
+void RecordedLogs::dropOldest() {
+    entries_ -= samples_.front().entries;
+    samples_.pop_front();
 }
 
 void RecordedLogs::seek(api::RowStore& past, Moment moment) const {

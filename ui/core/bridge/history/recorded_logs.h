@@ -18,8 +18,12 @@ public:
     void sample(const api::RowStore& live, Moment moment, const std::string& shownTopic);
     /// Sets the logs and groups of `past` from the last sample up to `moment`. All other logs become unknown.
     void seek(api::RowStore& past, Moment moment) const;
+    /// Keeps what a seek to `moment` or later needs.
+    void forgetBefore(Moment moment);
 
 private:
+    void dropOldest();
+
     struct Log {
         std::int32_t partition = 0;
         std::int64_t start = 0, highWatermark = 0, end = 0;
