@@ -271,7 +271,12 @@ int context_set(const Invocation& call) {
 }
 
 int context_remove(const Invocation& call) {
+    std::vector<std::string> damaged;
+    (void)contexts::ContextStore().list(&damaged); // find_context() reports a failure.
+
     for (const std::string& name : call.arguments) {
+        if (std::ranges::count(damaged, name) > 0) continue;
+
         const auto context = find_context(name);
         if (!context) return usage_error(context.error().detail);
         warn_of_unfinished_plan(*context);
