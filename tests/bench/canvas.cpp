@@ -55,6 +55,7 @@ bool measure_replay(support::WindowFixture& fixture, ui::SessionBridge& bridge) 
 int main(int argc, char** argv) {
     QApplication app(argc, argv);
     support::WindowFixture fixture;
+    fixture.clock.release();
     fixture.window().resize(1440, 900);
 
     ui::ClusterContext& cluster = support::showLargeCluster(fixture, 30, 3);

@@ -13,6 +13,7 @@
 int main(int argc, char** argv) {
     QApplication app(argc, argv);
     support::WindowFixture fixture;
+    fixture.clock.release();
     fixture.window().resize(1440, 900);
     support::showLargeFlow(fixture);
     auto& view = *fixture.window().findChild<ui::FlowView*>();

@@ -34,6 +34,7 @@ int showScene(const QStringList& args) {
 
     ui::style::applyLanguage(QLocale(qEnvironmentVariable("LOOK_LOCALE", u"en"_s)));
     support::WindowFixture fixture;
+    fixture.clock.release();
     ui::style::Theme::instance().setMode(args.value(2) == "dark"_L1 ? ui::style::Theme::Mode::dark
                                                                     : ui::style::Theme::Mode::light);
     const QStringList size = args.value(3, u"1440x900"_s).split(u'x');

@@ -11,7 +11,10 @@ namespace support {
 class StoppedClock final : public base::Clock {
 public:
     StoppedClock() { previous_ = &ui::setClock(*this); }
-    ~StoppedClock() override { ui::setClock(*previous_); }
+    ~StoppedClock() override { release(); }
+
+    /// Lets the window use the previous clock again, for a benchmark or a preview.
+    void release() { ui::setClock(*previous_); }
 
     void advance(std::chrono::milliseconds by) { elapsedMs_ += by.count(); }
 

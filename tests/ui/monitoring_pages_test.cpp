@@ -146,6 +146,7 @@ private slots:
         f.session().set_epoch(ui::wallMs());
         f.cluster.bridge().submit(api::CutAz{"b"});
         support::settle(f);
+        f.clock.advance(std::chrono::seconds(10));
         f.session().set_epoch(ui::wallMs());
         f.cluster.bridge().submit(api::HealAz{"b"});
         support::settle(f);
@@ -378,18 +379,19 @@ private slots:
             }
             f.session().feed().put(topic);
             support::settle(f);
+            f.clock.advance(std::chrono::seconds(1));
         };
 
         produceAt(1e8); // Only a flood is forecast without a wait.
-        QTRY_VERIFY(warns(u"full in"_s));
+        QVERIFY(warns(u"full in"_s));
 
         topic.retention_bytes = 1000;
         produceAt(1e8);
-        QTRY_VERIFY(!warns(u"full in"_s));
+        QVERIFY(!warns(u"full in"_s));
 
         topic.retention_bytes = -1;
         produceAt(1e8);
-        QTRY_VERIFY(warns(u"full in"_s));
+        QVERIFY(warns(u"full in"_s));
 
         produceAt(0); // A pause between two batches is not the end of the load.
         QVERIFY(warns(u"full in"_s));

@@ -115,7 +115,7 @@ struct CanvasFixture : support::WindowFixture {
 /// Shows the start of a recording that is long enough to zoom into.
 struct ReplayAxisFixture : CanvasFixture {
     ReplayAxisFixture() {
-        QTRY_COMPARE_GT(replay.moment() - replay.history().start(), 300 * ui::moments_per_ms);
+        clock.advance(std::chrono::seconds(1));
         axis.refresh();
         replay.seek(0);
     }
