@@ -143,6 +143,7 @@ private slots:
 
     void a_fault_is_shaded_named_once_and_leads_to_the_replay() {
         MonitoringFixture f(u"topics"_s);
+        f.clock.advance(std::chrono::seconds(10));
         f.session().set_epoch(ui::wallMs());
         f.cluster.bridge().submit(api::CutAz{"b"});
         support::settle(f);
