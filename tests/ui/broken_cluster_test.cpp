@@ -1,5 +1,6 @@
 #include "support/test_program.h"
 #include "support/window_fixture.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/history.h"
 #include "ui/core/bridge/replay.h"
@@ -275,4 +276,3 @@ private slots:
 
 RIPARIUM_TEST(BrokenClusterTest)
 #include "broken_cluster_test.moc"
-#include "ui/core/bridge/clock.h"

@@ -3,6 +3,7 @@
 #include "analysis/text/cluster_text.h"
 #include "support/test_program.h"
 #include "support/window_fixture.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/models/problem_text.h"
@@ -206,4 +207,3 @@ private slots:
 
 RIPARIUM_TEST(FaultCountsTest)
 #include "fault_counts_test.moc"
-#include "ui/core/bridge/clock.h"

@@ -9,6 +9,7 @@
 #include "support/checks.h"
 #include "support/test_program.h"
 #include "ui/context.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/style/format.h"
@@ -284,4 +285,3 @@ private slots:
 
 RIPARIUM_TEST(FrontEndsTest)
 #include "front_ends_test.moc"
-#include "ui/core/bridge/clock.h"

@@ -6,6 +6,7 @@
 #include "api/commands/metric_commands.h"
 #include "api/commands/wire_commands.h"
 #include "support/test_program.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/data_table.h"
@@ -506,4 +507,3 @@ private slots:
 
 RIPARIUM_TEST(GroupPagesTest)
 #include "group_pages_test.moc"
-#include "ui/core/bridge/clock.h"

@@ -7,6 +7,7 @@
 #include "support/scenes.h"
 #include "support/test_program.h"
 #include "support/window_fixture.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/bridge/replay.h"
@@ -628,4 +629,3 @@ private slots:
 
 RIPARIUM_TEST(MonitoringPagesTest)
 #include "monitoring_pages_test.moc"
-#include "ui/core/bridge/clock.h"

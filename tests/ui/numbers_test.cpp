@@ -5,6 +5,7 @@
 #include "api/commands/fault_commands.h"
 #include "support/reference_window.h"
 #include "support/test_program.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/choice.h"
 #include "ui/core/widgets/time_chart.h"
@@ -254,4 +255,3 @@ private slots:
 
 RIPARIUM_TEST(NumbersTest)
 #include "numbers_test.moc"
-#include "ui/core/bridge/clock.h"

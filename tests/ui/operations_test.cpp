@@ -1,5 +1,6 @@
 #include "support/test_program.h"
 #include "support/window_fixture.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/pane_registry.h"
@@ -135,4 +136,3 @@ private slots:
 
 RIPARIUM_TEST(OperationsTest)
 #include "operations_test.moc"
-#include "ui/core/bridge/clock.h"

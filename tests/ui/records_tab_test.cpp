@@ -3,6 +3,7 @@
 #include "context.h"
 #include "support/test_program.h"
 #include "support/window_fixture.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/editors/code_edit.h"
 #include "ui/core/editors/time_edit.h"
 #include "ui/core/panes/dialogs.h"
@@ -928,4 +929,3 @@ private slots:
 
 RIPARIUM_TEST(RecordsTabTest)
 #include "records_tab_test.moc"
-#include "ui/core/bridge/clock.h"

@@ -6,6 +6,7 @@
 #include "api/commands/config_commands.h"
 #include "api/commands/traffic_commands.h"
 #include "support/test_program.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/editors/copy_field.h"
 #include "ui/core/models/security_text.h"
@@ -901,4 +902,3 @@ private:
 
 RIPARIUM_TEST(SecurityPageTest)
 #include "security_page_test.moc"
-#include "ui/core/bridge/clock.h"

@@ -3,6 +3,7 @@
 #include "context.h"
 
 #include "support/test_program.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/empty_state.h"
 #include "ui/features/transactions/transactions_page.h"
@@ -172,4 +173,3 @@ private slots:
 
 RIPARIUM_TEST(TransactionsPageTest)
 #include "transactions_page_test.moc"
-#include "ui/core/bridge/clock.h"

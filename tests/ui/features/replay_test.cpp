@@ -3,6 +3,7 @@
 #include "analysis/replica_counts.h"
 #include "analysis/summary.h"
 #include "support/test_program.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/replay.h"
 #include "ui/features/canvas/canvas_state.h"
 #include "ui/features/home/health_sentence.h"
@@ -311,4 +312,3 @@ private slots:
 
 RIPARIUM_TEST(ReplayTest)
 #include "replay_test.moc"
-#include "ui/core/bridge/clock.h"
