@@ -137,30 +137,24 @@ void add_node(const RowStore& rows, const NodeRef& node, ProblemKind kind, std::
                         .fault = it.fault});
 }
 
-void add_disk_problem(const RowStore& rows, const NodeRef& node, DiskState state, const LogDirRow& log_dir,
-                      std::vector<Problem>& problems) {
+void add_disk_problems(const RowStore& rows, const NodeRef& node, DiskState state, const LogDirRow& log_dir,
+                       std::vector<Problem>& problems) {
+    const auto report = [&](ProblemKind kind, Severity severity, std::optional<FaultKind> cause) {
+        Problem result{.kind = kind, .severity = severity, .node = node, .detail = log_dir.path};
+        for (const auto& [key, fault] : rows.faults) {
+            if (fault.node != node || fault.kind != cause) continue;
+            result.fault = key;
+            result.since_ms = fault.since_ms;
+        }
+        problems.push_back(std::move(result));
+    };
+
+    if (state == DiskState::full) return report(ProblemKind::disk_full, Severity::bad, FaultKind::disk_full);
+    if (state == DiskState::slow) report(ProblemKind::disk_slow, Severity::info, FaultKind::disk_slow);
+
     const double used = volume_usage(log_dir);
-    const bool full = state == DiskState::full;
-    if (!full && state != DiskState::slow && used < nearly_full_ratio) return;
-
-    const bool is_urgent = state != DiskState::slow && used >= urgently_full_ratio;
-    Problem result{.kind = full                       ? ProblemKind::disk_full
-                           : state == DiskState::slow ? ProblemKind::disk_slow
-                                                      : ProblemKind::disk_nearly_full,
-                   .severity = full        ? Severity::bad
-                               : is_urgent ? Severity::warning
-                                           : Severity::info,
-                   .node = node,
-                   .detail = log_dir.path};
-
-    for (const auto& [key, fault] : rows.faults) {
-        if (fault.node != node) continue;
-        if (fault.kind != (full ? FaultKind::disk_full : FaultKind::disk_slow)) continue;
-        result.fault = key;
-        result.since_ms = fault.since_ms;
-    }
-
-    problems.push_back(std::move(result));
+    const Severity severity = used >= urgently_full_ratio ? Severity::warning : Severity::info;
+    if (used >= nearly_full_ratio) report(ProblemKind::disk_nearly_full, severity, std::nullopt);
 }
 
 void add_nodes(const RowStore& rows, std::vector<Problem>& problems) {
@@ -171,7 +165,7 @@ void add_nodes(const RowStore& rows, std::vector<Problem>& problems) {
             problems.push_back({.kind = ProblemKind::volume_full, .severity = Severity::bad, .node = node});
 
         const LogDirRow fullest = std::ranges::max(log_dirs_of(row), {}, volume_usage);
-        add_disk_problem(rows, node, row.disk, row.volume_full ? LogDirRow() : fullest, problems);
+        add_disk_problems(rows, node, row.disk, row.volume_full ? LogDirRow() : fullest, problems);
         for (const LogDirRow& log_dir : row.log_dirs) {
             if (log_dir.error.empty()) continue;
             problems.push_back({.kind = ProblemKind::log_dir_failed,
@@ -184,7 +178,7 @@ void add_nodes(const RowStore& rows, std::vector<Problem>& problems) {
     for (const auto& [key, row] : rows.controllers) {
         const NodeRef node{NodeKind::controller, key.id};
         add_node(rows, node, ProblemKind::controller_lost, problems);
-        add_disk_problem(rows, node, row.disk, {}, problems);
+        add_disk_problems(rows, node, row.disk, {}, problems);
     }
 }
 

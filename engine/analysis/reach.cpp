@@ -5,11 +5,11 @@
 namespace api {
 namespace {
 
+/// A fault takes effect before the broker's row says that it is offline.
 bool is_down(NodeCondition condition) {
     return condition == NodeCondition::killed || condition == NodeCondition::stopped ||
            condition == NodeCondition::frozen || condition == NodeCondition::power_lost ||
-           condition == NodeCondition::volume_lost || condition == NodeCondition::offline ||
-           condition == NodeCondition::maintenance;
+           condition == NodeCondition::volume_lost;
 }
 
 } // namespace

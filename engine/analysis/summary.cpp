@@ -55,7 +55,7 @@ ApplicationState application_state_of(const Problem& problem) {
 bool is_lag_known(const ClusterRow& cluster) {
     const auto is_read = [&](DataKind kind) {
         const auto status = cluster.external->data.find(kind);
-        return status == cluster.external->data.end() ||
+        return status != cluster.external->data.end() &&
                status->second.availability == Availability::available;
     };
     return !cluster.external || (is_read(DataKind::groups) && is_read(DataKind::offsets));
@@ -86,14 +86,13 @@ bool is_quorum_unanswered(const RowStore& rows) {
 }
 
 bool is_health_data_missing(const RowStore& rows) {
-    if (!are_topics_known(rows) || is_quorum_unanswered(rows)) return true;
+    if (!are_topics_known(rows) || is_quorum_unanswered(rows) || !is_lag_known(rows.cluster)) return true;
     if (!rows.cluster.external) return false;
 
     return std::ranges::any_of(rows.cluster.external->data, [](const auto& entry) {
         using enum DataKind;
         const auto& [kind, status] = entry;
-        if (kind == metadata || kind == offsets || kind == groups)
-            return status.availability != Availability::available;
+        if (kind == metadata) return status.availability != Availability::available;
         return (kind == log_sizes || kind == reassignments) && status.availability == Availability::failing;
     });
 }

@@ -169,6 +169,156 @@ private slots:
         clients[0].health = health_of({.connected = false, .denial = AccessRefused(), .denials = {1, 20}});
         QCOMPARE(problems_of(row_fixtures::three_azs(), clients).at(0).severity, Severity::warning);
     }
+    void a_denial_fails_a_working_client_only_if_it_stops_records_or_logins() {
+        const std::tuple<std::optional<Operation>, std::int64_t, ClientState> cases[] = {
+            {std::nullopt, 0, ClientState::failing},
+            {Operation::read, 0, ClientState::failing},
+            {Operation::write, 0, ClientState::failing},
+            {Operation::describe, 2, ClientState::degraded},
+            {Operation::describe, 3, ClientState::failing}};
+
+        for (const auto& [operation, activity_age_s, expected] : cases) {
+            const ClientEvidence client{.activity_age_s = activity_age_s,
+                                        .denial = AccessRefused{.operation = operation},
+                                        .denials = every_second};
+            FOR_CASE(support::printed(operation), QCOMPARE(health_of(client).state, expected));
+        }
+    }
+    void a_denial_that_blocks_a_producer_is_reported_until_it_produces_again() {
+        for (const Operation operation :
+             {Operation::write, Operation::describe, Operation::idempotent_write}) {
+            const std::string name = support::printed(operation);
+            ClientEvidence client = denied_client(operation, 100);
+
+            // Ages are rounded, so an acknowledgement from just before the denial can seem a second later.
+            client.activity_age_s = 99;
+            FOR_CASE(name, QCOMPARE(health_of(client).cause, ClientCause::denied));
+
+            client.activity_age_s = 98;
+            FOR_CASE(name, QCOMPARE(judged(client), is_healthy));
+        }
+
+        QCOMPARE(judged(denied_client(Operation::read, 100)), is_healthy);
+    }
+    void errors_count_if_they_persist_or_leave_a_producer_without_a_success() {
+        constexpr auto transient = kafka::ErrorCode::not_leader_or_follower;
+        constexpr auto fatal = kafka::ErrorCode::message_too_large;
+        const std::tuple<const char*, TopicEvidence, ClientState> cases[] = {
+            {"no error", {"orders", true, 5}, ClientState::healthy},
+            {"time to retry", {"orders", true, 9, {1, 2, 1}, transient}, ClientState::healthy},
+            {"no retry", {"orders", true, 9, {1, 3, 1}, transient}, ClientState::failing},
+            {"never succeeded", {"orders", true, std::nullopt, {1, 3, 1}, transient}, ClientState::failing},
+            {"retry succeeded", {"orders", true, 1, {1, 3, 1}, transient}, ClientState::healthy},
+            {"lost a record", {"orders", true, 0, {1, 9, 1}, fatal}, ClientState::degraded},
+            {"lost it earlier", {"orders", true, 0, {1, 10, 0}, fatal}, ClientState::healthy},
+            {"still silent", {"orders", true, 400, {1, 299, 0}, fatal}, ClientState::failing},
+            {"idle", {"orders", true, 400, {1, 300, 0}, fatal}, ClientState::healthy},
+            {"brief fetch errors", {"orders", false, 9, {5, 3, 2}, transient}, ClientState::healthy},
+            {"lasting fetch errors", {"orders", false, 9, {5, 3, 3}, transient}, ClientState::failing}};
+
+        for (const auto& [name, evidence, expected] : cases)
+            FOR_CASE(name, QCOMPARE(health_of({.topics = {evidence}}).state, expected));
+    }
+    void a_missing_topic_only_degrades_a_client_that_looks_it_up_and_works_elsewhere() {
+        constexpr auto missing = kafka::ErrorCode::unknown_topic_or_partition;
+        const auto after = [](bool produces, kafka::ErrorCode error, std::int64_t activity_age_s) {
+            const TopicEvidence evidence{"orders", produces, std::nullopt, every_second, error};
+            return health_of({.activity_age_s = activity_age_s, .topics = {evidence}}).state;
+        };
+
+        QCOMPARE(after(false, missing, 0), ClientState::degraded);
+        QCOMPARE(after(false, missing, 60), ClientState::failing);
+        QCOMPARE(after(true, missing, 0), ClientState::failing);
+        QCOMPARE(after(false, kafka::ErrorCode::offset_out_of_range, 0), ClientState::failing);
+    }
+    void planned_work_does_not_explain_rejected_records() {
+        const TopicEvidence evidence{"orders", true, 0, every_second, kafka::ErrorCode::message_too_large};
+        QCOMPARE(health_of({.planned = true, .topics = {evidence}}).state, ClientState::degraded);
+    }
+    void an_outage_counts_after_three_seconds_for_clients_that_used_the_topic_shortly_before() {
+        const auto after = [](std::int64_t outage_s, std::optional<std::int64_t> success_age_s,
+                              bool planned) {
+            const TopicEvidence evidence{
+                .success_age_s = success_age_s, .unavailable = 1, .outage_s = outage_s};
+            return health_of({.planned = planned, .topics = {evidence}}).state;
+        };
+
+        QCOMPARE(after(2, 3, false), ClientState::healthy);
+        QCOMPARE(after(3, 3, false), ClientState::failing);
+        QCOMPARE(after(3, 33, false), ClientState::failing);
+        QCOMPARE(after(3, 34, false), ClientState::healthy);
+        QCOMPARE(after(3, std::nullopt, false), ClientState::healthy);
+
+        QCOMPARE(after(3, 2, false), ClientState::degraded);
+        QCOMPARE(after(3, 2, true), ClientState::healthy);
+        QCOMPARE(after(3, 3, true), ClientState::failing);
+
+        QCOMPARE(judged({.topics = {{.success_age_s = 8, .unavailable = 0, .outage_s = 8}}}), is_healthy);
+    }
+    void an_unreachable_broker_that_carried_no_records_only_degrades_a_client_that_waits() {
+        ClientEvidence client{.stalls = {{.broker = 2, .age_s = 3, .wait_age_s = 2, .in_metadata = true}}};
+        QCOMPARE(judged(client), Judgement(ClientState::degraded, ClientCause::no_response));
+
+        client.stalls[0].wait_age_s = 3;
+        QCOMPARE(judged(client), is_healthy);
+    }
+    void a_client_that_has_left_does_not_retry_an_unreachable_broker() {
+        const StallEvidence stall{
+            .age_s = 20, .wait_age_s = 10, .carried_records = true, .in_metadata = true};
+        QCOMPARE(judged({.connected = false, .left = true, .stalls = {stall}}), is_disconnected);
+    }
+    void lag_grows_only_if_four_commits_show_a_steady_and_substantial_rise() {
+        const std::tuple<const char*, ClientEvidence, bool> cases[] = {
+            {"three commits", consumer_with_lags(100, {500, 900, 1300}), false},
+            {"nothing consumed", consumer_with_lags(0, {500, 900, 1300, 1700}), false},
+            {"a late burst", consumer_with_lags(100, {500, 500, 900, 1300}), false},
+            {"recovering", consumer_with_lags(100, {500, 900, 1300, 900}), false},
+            {"a tenth too slow", consumer_with_lags(100, {9000, 9010, 9020, 9030}), false},
+            {"slower", consumer_with_lags(100, {9000, 9010, 9020, 9031}), true},
+            {"ten seconds behind", consumer_with_lags(100, {50, 100, 150, 200}), false},
+            {"further behind", consumer_with_lags(100, {50, 100, 150, 201}), true}};
+
+        for (const auto& [name, client, grows] : cases) {
+            const ClientCause expected = grows ? ClientCause::lag_growing : ClientCause::none;
+            FOR_CASE(name, QCOMPARE(health_of(client).cause, expected));
+        }
+    }
+    void a_group_has_caught_up_if_only_a_marker_is_left_in_each_partition() {
+        ClientEvidence client = consumer_with_lags(100, {500, 900, 1300, 1700});
+        client.groups[0].lag = client.groups[0].partitions;
+        QCOMPARE(judged(client), is_healthy);
+    }
+    void retries_and_throttling_end_with_the_connection() {
+        QCOMPARE(judged({.connected = false, .misdirected = every_second, .throttles = every_second}),
+                 is_disconnected);
+    }
+    void a_denial_is_named_rather_than_the_errors_that_it_causes() {
+        ClientEvidence client = denied_client(Operation::write, 0);
+        client.topics = {{"orders", true, 9, every_second, kafka::ErrorCode::topic_authorization_failed}};
+        QCOMPARE(judged(client), Judgement(ClientState::failing, ClientCause::denied));
+    }
+    void a_failing_client_has_exited_once_it_has_closed_all_connections() {
+        QVERIFY(!health_of({.connected = false, .left = true}).has_exited);
+
+        ClientEvidence client = denied_client(Operation::write, 20);
+        client.connected = false;
+        QVERIFY(!health_of(client).has_exited);
+
+        client.left = true;
+        QVERIFY(health_of(client).has_exited);
+
+        // Its remaining connection is to a broker that does not respond.
+        client.connected = true;
+        QVERIFY(!health_of(client).has_exited);
+    }
+    void a_client_that_cannot_log_in_has_exited_once_it_stops_trying() {
+        ClientEvidence client{
+            .connected = false, .left = true, .denial = AccessRefused(), .denials = {1, 15}};
+        QVERIFY(!health_of(client).has_exited);
+
+        client.denials.age_s = 16;
+        QVERIFY(health_of(client).has_exited);
+    }
 };
 
 RIPARIUM_TEST(ClientHealthTest)

@@ -1,25 +1,8 @@
-#include "analysis/problems.h"
-#include "row_fixtures.h"
+#include "problem_fixtures.h"
 #include "support/test_program.h"
 
 using namespace api;
 using namespace row_fixtures;
-
-namespace {
-
-std::vector<ProblemKind> kinds(const RowStore& rows) {
-    std::vector<ProblemKind> found;
-    for (const Problem& problem : problems_of(rows)) found.push_back(problem.kind);
-    return found;
-}
-
-const Problem& find_problem(const std::vector<Problem>& all, ProblemKind kind) {
-    for (const Problem& problem : all)
-        if (problem.kind == kind) return problem;
-    qFatal("no such problem");
-}
-
-} // namespace
 
 class ProblemsTest : public QObject {
     Q_OBJECT

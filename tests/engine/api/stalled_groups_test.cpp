@@ -1,6 +1,5 @@
-#include "analysis/problems.h"
 #include "analysis/summary.h"
-#include "row_fixtures.h"
+#include "problem_fixtures.h"
 #include "support/test_program.h"
 
 using namespace api;
@@ -30,6 +29,7 @@ struct WatchedCluster {
     }
 
     GroupRow& mailer() { return rows.groups[{"mailer"}]; }
+    PartitionRow& orders() { return rows.partitions.at({"orders", 0}); }
 
     void write(const std::string& topic, std::int64_t age_s, std::size_t count = 1) {
         auto& log = timestamps[topic];
@@ -38,7 +38,8 @@ struct WatchedCluster {
     }
 
     RecordTimesResponse respond(const FindRecordTimes& request) {
-        ++requests;
+        if (++requests > 1000) qFatal("The watch repeats its requests forever.");
+
         RecordTimesResponse response;
         for (const GroupOffset& place : request.places) {
             const auto& log = timestamps[place.topic];
@@ -235,6 +236,186 @@ private slots:
         const Summary summary = summary_of(rows, problems_of(rows, {}, groups));
         QCOMPARE_GE(summary.verdict, Verdict::at_risk);
         QCOMPARE(summary.applications, ApplicationState::stopped);
+    }
+
+    void a_record_is_overdue_after_a_minute_and_abandoned_after_a_day() {
+        WatchedCluster recent(0);
+        recent.write("orders", 0);
+        QVERIFY(!recent.after(60));
+        QCOMPARE(recent.after(1), GroupState::stopped);
+
+        WatchedCluster old(0);
+        old.write("orders", 86'390);
+        QCOMPARE(old.after(10), GroupState::stopped);
+        QCOMPARE(old.after(1), GroupState::abandoned);
+    }
+
+    void a_record_without_a_timestamp_is_watched_for_a_minute_and_a_commit_interval() {
+        WatchedCluster cluster(1);
+        cluster.write("orders", 0);
+        cluster.timestamps["orders"] = {-1};
+        QVERIFY(!cluster.after(66));
+        QCOMPARE(cluster.after(1), GroupState::stalled);
+    }
+
+    void a_timestamp_of_zero_is_a_date() {
+        WatchedCluster cluster(0);
+        cluster.write("orders", noon / 1000);
+        QCOMPARE(cluster.after(1), GroupState::abandoned);
+    }
+
+    void a_first_check_waits_only_for_groups_that_may_still_commit() {
+        struct Case {
+            const char* name;
+            std::int32_t members;
+            bool is_external;
+            std::int64_t age_s;
+            int wait_s;
+        };
+        const Case cases[] = {
+            {"running", 1, false, 900, 6},
+            {"stopped", 0, false, 900, 0},
+            {"external, so its clients are hidden and its commits polled", 0, true, 900, 26},
+            {"external and abandoned", 0, true, 200'000, 0}};
+
+        for (const Case& it : cases) {
+            WatchedCluster cluster(it.members);
+            if (it.is_external)
+                cluster.rows.cluster.external.emplace().data[DataKind::groups].interval_ms = 10'000;
+            cluster.write("orders", it.age_s);
+
+            FOR_CASE(it.name, QVERIFY(!cluster.after(it.wait_s)));
+            FOR_CASE(it.name, QVERIFY(cluster.after(1)));
+        }
+    }
+
+    void a_first_check_does_not_report_a_group_that_has_only_markers_left() {
+        WatchedCluster cluster(0);
+        cluster.write("orders", WatchedCluster::aborted);
+        QVERIFY(!cluster.after(1));
+        QVERIFY(!cluster.watch.awaits_commits());
+    }
+
+    void a_group_without_members_is_judged_by_the_client_that_uses_it() {
+        const std::tuple<const char*, std::int32_t, std::optional<GroupState>> cases[] = {
+            {"assigns-itself", 1, GroupState::stalled},
+            {"has-left", 0, GroupState::stopped},
+            {"riparium", 1, GroupState::stopped}, // The window only browses.
+            {"riparium-copy", 1, std::nullopt}};  // It reports its own stalls.
+
+        for (const auto& [id, connections, expected] : cases) {
+            WatchedCluster cluster(0);
+            cluster.clients = {{.name = {id}, .connections = connections, .groups = {"mailer"}}};
+            cluster.write("orders", 900);
+            FOR_CASE(id, QCOMPARE(cluster.after(10), expected));
+        }
+    }
+
+    void a_stall_ends_when_the_group_can_or_need_no_longer_read_the_partition() {
+        using Change = void (*)(WatchedCluster&);
+        const std::pair<const char*, Change> cases[] = {
+            {"group deleted", [](WatchedCluster& it) { it.rows.groups.clear(); }},
+            {"offsets deleted", [](WatchedCluster& it) { it.mailer().offsets.clear(); }},
+            {"topic deleted", [](WatchedCluster& it) { it.rows.partitions.erase({"orders", 0}); }},
+            {"unsubscribed", [](WatchedCluster& it) { it.mailer().assigned_topics = {"payments"}; }},
+            {"records expired", [](WatchedCluster& it) { it.orders().log_start_offset = 1; }},
+            {"end unknown", [](WatchedCluster& it) { it.orders().offsets_unknown = true; }},
+            {"leader frozen", [](WatchedCluster& it) { it.rows.brokers[{1}].frozen = true; }},
+            {"supervised", [](WatchedCluster& it) { fake_service(it.rows).watched_groups = {"mailer"}; }}};
+
+        for (const auto& [name, change] : cases) {
+            WatchedCluster cluster(1);
+            cluster.write("orders", 900);
+            QCOMPARE(cluster.after(10), GroupState::stalled);
+
+            change(cluster);
+            FOR_CASE(name, QVERIFY(!cluster.after(1)));
+            FOR_CASE(name, QVERIFY(!cluster.after(100)));
+        }
+    }
+
+    void a_partition_whose_end_is_read_late_is_still_judged_by_its_timestamps() {
+        WatchedCluster cluster(0);
+        cluster.write("orders", 900);
+        cluster.orders().offsets_unknown = true;
+        QVERIFY(!cluster.after(5));
+
+        cluster.orders().offsets_unknown = false;
+        QCOMPARE(cluster.after(1), GroupState::stopped);
+    }
+
+    void only_a_group_that_commits_at_all_has_uncommitted_partitions() {
+        WatchedCluster cluster(1);
+        cluster.write("orders", 900);
+        VERIFY_EMPTY(api::uncommitted_partitions(cluster.mailer(), cluster.rows));
+
+        cluster.mailer().offsets.clear();
+        VERIFY_EMPTY(api::uncommitted_partitions(cluster.mailer(), cluster.rows));
+    }
+
+    void a_late_response_for_a_deleted_group_is_ignored() {
+        WatchedCluster cluster(0);
+        cluster.write("orders", 900);
+        cluster.watch.observe(cluster.rows, {}, cluster.now_ms);
+        const std::optional<FindRecordTimes> request = cluster.watch.next_request();
+        QVERIFY(request);
+
+        cluster.rows.groups.clear();
+        cluster.after(1);
+        cluster.watch.add_response(*request, cluster.respond(*request));
+        VERIFY_EMPTY(cluster.watch.stalled());
+        QVERIFY(!cluster.watch.next_request());
+    }
+
+    void the_watch_starts_again_if_the_clock_goes_back_or_skips_over_two_minutes() {
+        for (const auto& [gap_ms, continues] :
+             {std::pair(-1, false), {0, true}, {120'000, true}, {120'001, false}}) {
+            WatchedCluster cluster(1);
+            cluster.write("orders", 900);
+            cluster.after(10);
+
+            cluster.now_ms += gap_ms - 1000;
+            FOR_CASE(std::to_string(gap_ms), QCOMPARE(cluster.after(1).has_value(), continues));
+        }
+    }
+
+    void a_commit_in_another_partition_excuses_a_backlog_for_a_minute() {
+        WatchedCluster cluster(1);
+        cluster.write("orders", 900);
+        cluster.write("payments", 900);
+        cluster.after(1);
+
+        cluster.mailer().offsets[1].offset = 1;
+        QVERIFY(!cluster.after(60));
+        QCOMPARE(cluster.after(1), GroupState::stalled);
+    }
+
+    void a_group_that_falls_behind_in_a_burst_gets_ten_minutes_to_reach_each_partition() {
+        WatchedCluster cluster(1);
+        const auto commit_payment = [&] { ++cluster.mailer().offsets[1].offset; };
+        cluster.after(1);
+        cluster.write("payments", 0, 1000);
+        cluster.after(1, commit_payment);
+
+        cluster.write("orders", 0);
+        QVERIFY(!cluster.after(599, commit_payment));
+        QCOMPARE(cluster.after(1, commit_payment), GroupState::stalled);
+    }
+
+    void without_an_assignment_only_progress_in_the_same_topic_shows_a_blocked_partition() {
+        const std::pair<std::string, std::optional<GroupState>> cases[] = {{"orders", GroupState::stalled},
+                                                                           {"payments", std::nullopt}};
+
+        for (const auto& [current_topic, expected] : cases) {
+            WatchedCluster cluster(1);
+            cluster.mailer().assigned_topics.clear();
+            cluster.mailer().offsets = {{"orders", 0, 0}, {current_topic, 1, 0}};
+            cluster.write("orders", 900);
+
+            PartitionRow& current = put(cluster.rows, current_topic, 1, {1}, {1}, 1);
+            const auto keep_up = [&] { cluster.mailer().offsets[1].offset = ++current.high_watermark; };
+            FOR_CASE(current_topic, QCOMPARE(cluster.after(700, keep_up), expected));
+        }
     }
 };
 

@@ -167,6 +167,15 @@ private slots:
         rows.cluster.state = ClusterState::stopped;
         QCOMPARE(summarize(rows).verdict, Verdict::not_running);
     }
+    void a_fragile_layout_puts_a_cluster_without_problems_at_risk() {
+        QCOMPARE(summary_of(healthy(), {}, true).verdict, Verdict::at_risk);
+    }
+    void internal_partitions_are_also_counted_separately() {
+        RowStore rows = healthy();
+        put(rows, "__consumer_offsets", 0, {1, 2, 3}, {1, 2, 3}, 1);
+        QCOMPARE(summarize(rows).partitions.all(), 4);
+        QCOMPARE(summarize(rows).internal_partitions.all(), 1);
+    }
 };
 
 RIPARIUM_TEST(SummaryTest)

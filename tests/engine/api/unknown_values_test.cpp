@@ -22,6 +22,16 @@ class UnknownValuesTest : public QObject {
         return rows;
     }
 
+    /// An external cluster that has answered the polls that its health depends on.
+    static RowStore polled_cluster() {
+        using enum DataKind;
+        RowStore rows = two_partitions();
+        ExternalRow& external_row = rows.cluster.external.emplace();
+        for (const DataKind kind : {metadata, offsets, groups, log_sizes, reassignments})
+            external_row.data[kind] = {};
+        return rows;
+    }
+
 private slots:
     void an_unread_min_isr_matters_once_a_replica_is_missing() {
         RowStore rows = three_azs();
@@ -35,13 +45,83 @@ private slots:
         QCOMPARE(verdict(rows), Verdict::unknown);
     }
 
-    void groups_that_cannot_be_read_may_hide_a_problem() {
-        RowStore rows = two_partitions();
-        DataStatus& groups = rows.cluster.external.emplace().data[DataKind::groups];
-        QVERIFY(!is_health_data_missing(rows));
+    void data_that_cannot_be_read_may_hide_a_problem() {
+        // Whether health data is missing if the poll fails, and if the principal is denied.
+        const std::tuple<DataKind, bool, bool> cases[] = {
+            {DataKind::metadata, true, true},       {DataKind::offsets, true, true},
+            {DataKind::groups, true, true},         {DataKind::log_sizes, true, false},
+            {DataKind::reassignments, true, false}, {DataKind::quorum, false, false},
+            {DataKind::quotas, false, false}};
+        QVERIFY(!is_health_data_missing(two_partitions()));
+        QVERIFY(!is_health_data_missing(polled_cluster()));
 
-        groups.availability = Availability::failing;
+        for (const auto& [kind, if_failing, if_denied] : cases) {
+            RowStore rows = polled_cluster();
+            Availability& availability = rows.cluster.external->data[kind].availability;
+            availability = Availability::failing;
+            FOR_CASE(support::printed(kind), QCOMPARE(is_health_data_missing(rows), if_failing));
+
+            availability = Availability::not_authorized;
+            FOR_CASE(support::printed(kind), QCOMPARE(is_health_data_missing(rows), if_denied));
+        }
+    }
+
+    void applications_are_unknown_unless_groups_and_offsets_have_been_read() {
+        QCOMPARE(summary_of(polled_cluster(), {}).applications, ApplicationState::healthy);
+
+        for (const DataKind kind : {DataKind::groups, DataKind::offsets}) {
+            RowStore rows = polled_cluster();
+            rows.cluster.external->data[kind].availability = Availability::not_authorized;
+            QCOMPARE(summary_of(rows, {}).applications, ApplicationState::unknown);
+
+            // The first poll is still running.
+            rows.cluster.external->data.erase(kind);
+            QCOMPARE(summary_of(rows, {}).applications, ApplicationState::unknown);
+            QVERIFY(is_health_data_missing(rows));
+        }
+    }
+
+    void old_rows_do_not_make_a_cluster_healthy_that_no_longer_answers() {
+        RowStore rows = polled_cluster();
+        QCOMPARE(verdict(rows), Verdict::healthy);
+
+        rows.cluster.external->data[DataKind::metadata].availability = Availability::failing;
+        QCOMPARE(verdict(rows), Verdict::unknown);
+    }
+
+    void a_quorum_that_does_not_answer_may_hide_a_problem_but_one_that_refuses_does_not() {
+        RowStore rows = polled_cluster();
+        rows.controllers.clear();
         QVERIFY(is_health_data_missing(rows));
+
+        rows.cluster.external->data[DataKind::quorum].availability = Availability::not_authorized;
+        QVERIFY(!is_health_data_missing(rows));
+    }
+
+    void replicas_that_acls_hide_make_the_verdict_unknown() {
+        RowStore rows = polled_cluster();
+        rows.brokers[{1}].hidden_replicas = 4;
+        QCOMPARE(verdict(rows), Verdict::unknown);
+
+        rows = polled_cluster();
+        rows.cluster.external->data[DataKind::log_sizes].availability = Availability::not_authorized;
+        QCOMPARE(verdict(rows), Verdict::unknown);
+    }
+
+    void a_local_cluster_is_known_to_be_empty_only_while_its_quorum_works() {
+        RowStore rows = three_azs();
+        QVERIFY(are_topics_known(rows));
+
+        rows.controllers[{103}].active = false;
+        QVERIFY(is_health_data_missing(rows));
+        QCOMPARE(summary_of(rows, {}).applications, ApplicationState::unknown);
+
+        rows.controllers[{103}].active = true;
+        for (const std::int32_t id : {101, 102}) rows.controllers[{id}].state = NodeState::offline;
+        QVERIFY(!are_topics_known(rows));
+
+        put(rows, "orders", 0, {1}, {1}, 1);
+        QVERIFY(are_topics_known(rows));
     }
 
     void an_external_cluster_is_healthy_only_after_it_has_answered() {
