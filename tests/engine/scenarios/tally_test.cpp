@@ -1,72 +1,12 @@
 // Compares the records of imaginary applications, without a cluster.
 
-#include "base/rng.h"
-#include "base/uuid.h"
-#include "features/scenarios/audit/comparison/tally.h"
 #include "support/test_program.h"
+#include "tally_run.h"
 
-#include <fmt/format.h>
+namespace tally_test {
 
 class TallyTest : public QObject {
     Q_OBJECT
-
-    using Spec = scenarios::ApplicationSpec;
-    using Kind = scenarios::InputKind;
-    using Listing = scenarios::Tally::Listing;
-
-    struct Where {
-        std::optional<std::string> key = "a";
-        std::int32_t partition = 0;
-        std::uint16_t destination = 0;
-        std::string header{};
-    };
-
-    /// Gives the records their offsets and times.
-    struct Run {
-        explicit Run(Spec spec = {}) {
-            if (spec.list_inputs.empty()) spec.input_topic = "orders";
-            if (!spec.has_outputs()) spec.output_topics = {"invoices"};
-            destinations = scenarios::destinations_of(spec);
-            tally =
-                spec.count_field.empty() ? scenarios::make_id_tally(spec) : scenarios::make_count_tally(spec);
-        }
-
-        serde::RecordFields record(std::string_view value, const Where& where, std::int64_t offset) {
-            serde::RecordFields fields;
-            if (where.key) fields.key = base::as_bytes(*where.key);
-            if (!value.empty()) fields.value = base::as_bytes(value);
-            fields.headers.emplace_back("id", base::as_bytes(where.header));
-            fields.partition = where.partition;
-            fields.offset = offset;
-            fields.timestamp_ms = ++now_ms;
-            return fields;
-        }
-        void input(std::string_view value, Kind kind = Kind::regular, const Where& where = {"a", 0, 0, ""}) {
-            tally->add_input(record(value, where, inputs++), kind);
-        }
-        void output(std::string_view value, const Where& where = {"a", 0, 0, ""}) {
-            tally->add_output(record(value, where, outputs++), where.destination, 0);
-        }
-        void orders(int count) {
-            for (int i = 0; i < count; ++i) input(order(inputs));
-        }
-        bool list(Listing listing, const std::vector<std::string>& lines) {
-            tally->start_listing(listing);
-            return std::ranges::all_of(
-                lines, [&](const auto& it) { return tally->add_line(listing, it).has_value(); });
-        }
-        std::string uuid() { return '"' + base::Uuid::random(rng).canonical_text() + '"'; }
-        scenarios::Findings compare() { return tally->compare(destinations); }
-
-        std::vector<scenarios::Destination> destinations;
-        std::unique_ptr<scenarios::Tally> tally;
-        std::int64_t now_ms = 1'800'000'000'000, inputs = 0, outputs = 0;
-        base::Rng rng{1};
-    };
-
-    static std::string order(std::int64_t id, std::string_view more = "0") {
-        return fmt::format(R"({{"order_id":{},"more":[{}]}})", id, more);
-    }
 
 private slots:
     void an_id_matches_in_each_spelling_and_place() {
@@ -111,7 +51,7 @@ private slots:
                 process(0, 80, lines);
                 QCOMPARE(run.compare().duplicated.count, 0);
 
-                run.now_ms += 5000;
+                run.restart();
                 process(10, 90, lines);
                 process(90, 95, lines - 1);
                 process(95, 100, lines);
@@ -192,7 +132,7 @@ private slots:
         Run run;
         for (int id = 0; id < 100; ++id) run.input(order(id, "1,2"));
         for (int id = 0; id < 100; ++id) run.output(order(id));
-        run.now_ms += 5000;
+        run.restart();
         for (int id = 0; id < 70; ++id) run.output(order(id, "1"));
 
         QCOMPARE(run.compare().missing.count, 0);
@@ -205,7 +145,7 @@ private slots:
             run.orders(500);
             for (int id = 0; id < 500; ++id) {
                 run.output(order(id));
-                if (id == 9) run.now_ms += 5000;
+                if (id == 9) run.restart();
                 run.output(order(id, id == 7 || id == 9 ? "0" : "1"));
             }
 
@@ -454,4 +394,7 @@ private slots:
 };
 
 RIPARIUM_TEST(TallyTest)
+
+} // namespace tally_test
+
 #include "tally_test.moc"

@@ -22,7 +22,7 @@ std::size_t largest_pass_of(const OutputRange& outputs) {
     std::size_t largest = 0;
     for (std::size_t first = 0, last = 0; last < writes.size(); ++last) {
         const std::pair start(writes[last].first, writes[last].second - one_pass_ms);
-        while (first < last && writes[first] < start) ++first;
+        while (writes[first] < start) ++first;
         largest = std::max(largest, last - first + 1);
     }
     return largest;
@@ -260,7 +260,7 @@ private:
         }
 
         for (Violation& it : missing.samples)
-            it.is_overtaken = it.input && it.input->offset < reached[it.input->partition];
+            it.is_overtaken = it.input->offset < reached[it.input->partition];
     }
 
     /// A new copy of an earlier input's output counts too.

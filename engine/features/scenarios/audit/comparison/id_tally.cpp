@@ -112,7 +112,9 @@ void IdTally::add_input(const serde::RecordFields& record, InputKind kind) {
     if (kind != InputKind::regular || !record.value) input.role = Role::optional;
     if (kind == InputKind::aborted) input.role = Role::aborted;
     if (kind == InputKind::deleted) ++deleted_;
-    if (record.key && !record.value) tombstones_[{input.key, input.partition}] = input.offset;
+
+    const bool deletes_key = record.key && !record.value && kind != InputKind::aborted;
+    if (deletes_key) tombstones_[{input.key, input.partition}] = input.offset;
 
     const std::vector<std::string> ids = content.values(input_field_);
     for (const std::string& id : ids) {
