@@ -50,9 +50,10 @@ private slots:
             {"ab", "AB", false},
             {"1-23", "12-3", false},
         };
-        for (const auto& [first, second, is_same] : cases)
+        for (const auto& [first, second, is_same] : cases) {
             FOR_CASE(second,
                      QCOMPARE(scenarios::hash_of_id(first) == scenarios::hash_of_id(second), is_same));
+        }
     }
 
     void a_field_selects_its_ids_in_the_value() {
