@@ -1,6 +1,7 @@
 #include "api/rows/layout.h"
 #include "planner/best_practices.h"
 #include "planner/planner.h"
+#include "seeded_clusters.h"
 #include "support/test_program.h"
 
 using namespace api;
@@ -45,6 +46,12 @@ void apply_practice_fix(Placement& placement, const PracticeFinding& finding) {
 
     if (const auto proposal = plan_changes(placement, changes))
         placement = placement_after(placement, proposal->plan);
+}
+
+std::optional<PracticeFinding> finding_on(const Placement& placement, Practice practice) {
+    for (const PracticeFinding& finding : check_best_practices({placement, 1000}).findings)
+        if (finding.practice == practice) return finding;
+    return std::nullopt;
 }
 
 } // namespace
@@ -165,6 +172,96 @@ private slots:
         QCOMPARE(report.unchecked,
                  (std::vector{Practice::min_isr, Practice::az_spread, Practice::partitions_per_broker,
                               Practice::replica_balance, Practice::disk_space}));
+    }
+
+    void a_skew_is_four_more_replicas_of_user_topics_and_half_as_many_again() {
+        const std::tuple<const char*, int, int, bool> cases[]{{"t", 4, 0, true},
+                                                              {"t", 3, 0, false},
+                                                              {"t", 15, 10, true},
+                                                              {"t", 14, 10, false},
+                                                              {"__consumer_offsets", 12, 0, false}};
+
+        for (const auto& [topic, most, least, is_skewed] : cases) {
+            seeded::Cluster cluster("abca");
+            cluster.add_many(topic, most, {2, 3, 1});
+            cluster.add_many(topic, least, {3, 2, 4});
+
+            const auto finding = finding_on(cluster, Practice::replica_balance);
+            FOR_CASE(std::to_string(most), QCOMPARE(finding.has_value(), is_skewed));
+            if (finding)
+                QCOMPARE(std::tuple(finding->broker, finding->found, finding->limit),
+                         std::tuple(1, most, least));
+        }
+    }
+
+    void skewed_bytes_are_reported_if_all_are_known_and_a_balance_removes_a_quarter_of_the_gap() {
+        for (const auto& [small, is_reported] : {std::pair(500, true), {499, false}}) {
+            seeded::Cluster cluster("abca");
+            cluster.add("t", {1, 2, 3}, 3'500 * seeded::mb);
+            cluster.add("t", {1, 2, 3}, small * seeded::mb);
+            QCOMPARE(finding_on(cluster, Practice::disk_balance).has_value(), is_reported);
+
+            cluster.add("u", {4, 2, 3}).size.reset();
+            QCOMPARE(check_best_practices({cluster, 1000}),
+                     (PracticeReport{.unchecked = {Practice::disk_balance}}));
+        }
+    }
+
+    void the_balance_is_not_judged_if_replicas_are_hidden_unless_there_is_one_broker() {
+        PracticeInput input = practice_cluster("abc", {1, 2, 3}, 2);
+        input.placement.brokers[0].hidden_replicas = 5;
+        QCOMPARE(check_best_practices(input).unchecked, std::vector{Practice::replica_balance});
+
+        seeded::Cluster single("-");
+        single.broker(1).hidden_replicas = 5;
+        QCOMPARE(check_best_practices({single, 1000}), PracticeReport());
+    }
+
+    void a_partition_without_replicas_changes_no_finding() {
+        PracticeInput input = practice_cluster("abc", {1, 2, 3}, 2, 12);
+        const PracticeReport report = check_best_practices(input);
+
+        input.placement.partitions.push_back({.key = {"u", 0}, .min_insync_replicas = 2, .size = 0});
+        QCOMPARE(check_best_practices(input), report);
+    }
+
+    void a_broker_without_a_rack_causes_no_finding_about_azs() {
+        for (const auto& [azs, replicas] : {std::pair("aab-", seeded::Ids{1, 2, 3}), {"abc--", {4, 5, 1}}}) {
+            seeded::Cluster cluster(azs);
+            cluster.add("t", replicas).min_insync_replicas = 2;
+            FOR_CASE(azs, VERIFY_EMPTY(check_best_practices({cluster, 1000}).findings));
+        }
+    }
+
+    void a_finding_names_a_topic_once() {
+        seeded::Cluster cluster("abc");
+        for (const char* topic : {"t", "t", "u"}) cluster.add(topic, {1});
+        QCOMPARE(finding_on(cluster, Practice::replication_factor).value().topics,
+                 (std::vector<std::string>{"t", "u"}));
+    }
+
+    void the_first_of_the_fullest_brokers_is_named_above_the_recommended_partitions() {
+        seeded::Cluster cluster("abcd");
+        cluster.add("t", {1, 2, 3});
+        cluster.add("t", {2, 3, 4});
+
+        VERIFY_EMPTY(check_best_practices({cluster, 2}).findings);
+        QCOMPARE(check_best_practices({cluster, 1}).findings.at(0).broker, 2);
+        VERIFY_EMPTY(check_best_practices(practice_cluster("a", {1}, 1, 301)).unchecked);
+    }
+
+    void only_a_production_cluster_needs_tls_and_only_a_local_one_has_a_known_size() {
+        RowStore rows;
+        QCOMPARE(practice_input_of(rows).recommended_partitions, 1000);
+
+        const std::tuple<bool, const char*, bool> cases[]{
+            {true, "SASL_PLAINTEXT", true}, {true, "SASL_SSL", false}, {false, "PLAINTEXT", false}};
+        for (const auto& [is_production, protocol, is_reported] : cases) {
+            rows.cluster.external.emplace().production = is_production;
+            rows.cluster.external->security_protocol = protocol;
+            QCOMPARE(practice_input_of(rows).is_unencrypted_production, is_reported);
+            QCOMPARE(practice_input_of(rows).recommended_partitions, std::nullopt);
+        }
     }
 };
 

@@ -233,6 +233,78 @@ private slots:
         };
         for (const auto& [text, error] : cases) VERIFY_FAILS_WITH(parse_plan_file(text), error);
     }
+
+    void a_plan_file_keeps_a_drain_of_at_most_500_brokers() {
+        ClusterPlan drain{.drained_brokers = Ids(500, 1), .drains_some_topics = true, .left_out = {{"t", 0}}};
+        QCOMPARE(parse_plan_file(plan_file_text(drain)).value(), drain);
+        QVERIFY(!parse_plan_file(R"({"partitions":[],"some_topics":false})")->drains_some_topics);
+
+        drain.drained_brokers.push_back(1);
+        VERIFY_FAILS_WITH(parse_plan_file(plan_file_text(drain)), "drain_brokers");
+        VERIFY_FAILS_WITH(parse_plan_file(R"({"partitions":[],"drain_brokers":1})"), "drain_brokers");
+        VERIFY_FAILS_WITH(parse_plan_file(R"({"partitions":[],"left_out":[1]})"), "left_out");
+    }
+
+    void a_refusal_names_the_fullest_directory_that_takes_replicas() {
+        const LogDirRow full{"/full", 95, 100};
+        const std::pair<std::vector<LogDirRow>, const char*> cases[]{
+            {{full}, "the disk of broker 2 to 105%"},
+            {{full, {"/emptier", 85, 100}}, "/full of broker 2 to 105%"},
+            {{full, {"/same_volume", 95, 100}}, "/full of broker 2 to 105%"},
+            {{{"/cordoned", 99, 100, "", true}, {"/unknown_size"}, full}, "/full of broker 2 to 105%"},
+        };
+
+        Cluster cluster("aa");
+        cluster.add("t", {1}, 10);
+        for (const auto& [log_dirs, verdict] : cases) {
+            cluster.broker(2).log_dirs = log_dirs;
+            VERIFY_CONTAINS(verdict_on_replicas(cluster, {2}), verdict);
+        }
+
+        cluster.broker(2).is_disk_full = true;
+        VERIFY_CONTAINS(verdict_on_replicas(cluster, {2}), "the disk of broker 2 to 100%");
+    }
+
+    void a_volume_keeps_its_reserve_unless_it_has_2_gib_free_and_the_copy_is_negligible() {
+        constexpr std::int64_t gib = 1 << 30;
+        const std::tuple<DiskLimit, std::int64_t, std::int64_t, bool> cases[]{
+            {DiskLimit::planned, 200 * gib, 100 * gib, true},
+            {DiskLimit::planned, 200 * gib, 101 * gib, false},
+            {DiskLimit::running, 200 * gib, 150 * gib, true},
+            {DiskLimit::running, 200 * gib, 151 * gib, false},
+            {DiskLimit::planned, 50 * gib, gib, true},
+            {DiskLimit::planned, 50 * gib, gib + 1, false},
+            {DiskLimit::planned, 2 * gib, 0, true},
+            {DiskLimit::planned, 2 * gib - 1, 0, false},
+        };
+
+        for (const auto& [limit, free_bytes, more, fits] : cases) {
+            const LogDirRow volume{.used = 1'000 * gib - free_bytes, .size = 1'000 * gib};
+            QCOMPARE(stays_within(limit, volume, static_cast<double>(more)), fits);
+        }
+        QVERIFY(stays_within(DiskLimit::planned, {.size = 0}, 1));
+    }
+
+    void the_spread_may_fall_to_what_the_live_and_undrained_brokers_allow() {
+        Cluster cluster("abcab-");
+        cluster.add("t", {1, 2, 3});
+        const PartitionMove move{.key = {"t", 0}, .to = {1, 2, 4}};
+        QVERIFY(check_move(cluster, move));
+        QVERIFY(!check_move(cluster, move, SpreadCheck::enforced, {3}));
+
+        cluster.kill(3);
+        QVERIFY(!check_move(cluster, move));
+    }
+
+    void a_topic_id_is_compared_only_if_the_plan_and_the_cluster_have_one() {
+        Cluster cluster("aa");
+        auto& partition = cluster.add("t", {1});
+        QVERIFY(!check_move(cluster,
+                            {.key = partition.key, .topic_id = base::Uuid::metadata_topic(), .to = {2}}));
+
+        partition.topic_id = base::Uuid::metadata_topic();
+        QVERIFY(!check_move(cluster, {.key = partition.key, .to = {2}}));
+    }
 };
 
 RIPARIUM_TEST(PlanChecksTest)

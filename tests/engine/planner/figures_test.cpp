@@ -217,6 +217,54 @@ private slots:
         QCOMPARE(cost_of(cluster, raise, {}).duration_ms, std::nullopt);
         QVERIFY(cost_of(cluster, raise, {}).has_unchecked_disks);
     }
+
+    void hidden_replicas_are_known_only_of_a_broker_that_has_listed_every_directory() {
+        RowStore rows = row_fixtures::three_azs();
+        rows.cluster.external.emplace().hidden_moves = 2;
+        rows.brokers[{4}] = rows.brokers[{1}];
+        rows.brokers[{4}].id = 4;
+        for (const std::int32_t id : {1, 2, 3}) rows.brokers[{id}].log_dirs = {{"/a", 12, 100}};
+        rows.brokers[{2}].state = NodeState::offline;
+        rows.brokers[{3}].log_dirs[0].error = "KAFKA_STORAGE_ERROR";
+        rows.brokers[{1}].hidden_replicas = 7;
+
+        const Placement placement = placement_of(rows);
+        QCOMPARE(placement.hidden_moves, 2);
+        QCOMPARE(placement.find_broker(1)->hidden_replicas, 7);
+        for (const std::int32_t id : {2, 3, 4})
+            QCOMPARE(placement.find_broker(id)->hidden_replicas, std::nullopt);
+        QCOMPARE(figures_of(placement).broker_loss.verdict, Survival::Verdict::unknown);
+    }
+
+    void a_broker_with_a_full_disk_or_one_that_is_stopping_takes_no_replicas() {
+        RowStore rows = row_fixtures::three_azs();
+        rows.brokers[{1}].disk = DiskState::full;
+        rows.brokers[{2}].state = NodeState::stopping;
+
+        QVERIFY(placement_of(rows).brokers[0].is_disk_full);
+        QVERIFY(!placement_of(rows).is_live(2));
+    }
+
+    void a_cordoned_directory_gets_no_bytes_and_a_cordoned_broker_can_lose_them() {
+        Cluster cluster("aa");
+        cluster.add("t", {1}, 10);
+        cluster.broker(1).log_dirs[0].cordoned = true;
+        cluster.broker(2).log_dirs = {{"/open", 0, 100}, {"/cordoned", 0, 100, "", true}};
+
+        const Placement after = placement_after(cluster, {.moves = {{.key = {"t", 0}, .to = {2}}}});
+        QCOMPARE(after.brokers[0].log_dirs[0].used, 0);
+        QCOMPARE(after.brokers[1].log_dirs[0].used, 10);
+        QCOMPARE(after.brokers[1].log_dirs[1].used, 0);
+    }
+
+    void a_throttle_is_too_low_only_if_producers_use_all_of_it() {
+        Cluster cluster("ab");
+        cluster.add("t", {1}, mb).bytes_in_rate = 1'000;
+        const ClusterPlan raise{.moves = {{.key = {"t", 0}, .to = {1, 2}}}};
+
+        QVERIFY(cost_of(cluster, raise, {1'000}).is_throttle_too_low);
+        QVERIFY(!cost_of(cluster, raise, {1'001}).is_throttle_too_low);
+    }
 };
 
 RIPARIUM_TEST(PlanFiguresTest)

@@ -94,6 +94,85 @@ private slots:
             }
         }
     }
+
+    void a_drain_says_why_each_partition_stays_and_a_removal_is_refused() {
+        using enum PlanRefusal::Reason;
+        Cluster cluster("aa", 100 * mb);
+        cluster.broker(1).log_dirs[0].size = 1'000 * mb;
+        cluster.add("excluded", {1});
+        cluster.add_many("large", 2, {1}, 60 * mb);
+        cluster.add("offline", {1}).leader = -1;
+        change::Drain drain{.brokers = {1}, .excluded = {.topics = {"excluded"}}};
+
+        const auto proposal = plan(cluster, {drain});
+        QVERIFY(proposal);
+        std::vector<PlanRefusal::Reason> reasons;
+        for (const PlanRefusal& refusal : proposal->left_out) reasons.push_back(refusal.reason);
+        QCOMPARE(reasons, (std::vector{topic_excluded, disk_full, partition_offline}));
+        QCOMPARE(proposal->plan.moves.size(), 1);
+
+        drain.then_remove = true;
+        QCOMPARE(plan(cluster, {drain}).error().reason, disk_full);
+    }
+
+    void a_drain_spreads_the_traffic_of_its_copies() {
+        Cluster cluster("aaa");
+        for (const double rate : {9e6, 0.0, 9e6, 0.0}) cluster.add("t", {1}, mb).bytes_in_rate = rate;
+
+        const ClusterPlan drain = plan(cluster, {change::Drain{{1}}})->plan;
+        QCOMPARE(figures_of(placement_after(cluster, drain)).busiest_broker, 9e6);
+    }
+
+    void a_refused_removal_names_only_a_broker_whose_az_would_be_lost() {
+        Cluster cluster("abcabc");
+        cluster.add("t", {1, 2, 3});
+        QCOMPARE(plan(cluster, {change::Drain{{1}, {}, true, {{3, 4, 6}}}}).error().broker, 1);
+        QCOMPARE(plan(cluster, {change::Drain{{1, 3}, {}, true, {{4}}}}).error().broker, 1);
+        QCOMPARE(plan(cluster, {change::Drain{{1}, {}, true, {{4, 5, 6}}}}).error().broker, std::nullopt);
+    }
+
+    void hidden_replicas_matter_only_for_a_change_of_every_topic() {
+        using enum PlanRefusal::Reason;
+        Cluster cluster("aa");
+        cluster.add("t", {1});
+        cluster.broker(2).hidden_replicas = 3;
+
+        QCOMPARE(plan(cluster, {change::Balance{}})->left_out.at(0).reason, replicas_hidden);
+        QCOMPARE(plan(cluster, {change::SetReplicationFactor{2}}).error().reason, replicas_hidden);
+        VERIFY_EMPTY(plan(cluster, {change::Balance{{"t"}}})->left_out);
+        QVERIFY(plan(cluster, {change::SetReplicationFactor{2, {"t"}}}));
+    }
+
+    void a_balance_without_a_usable_broker_is_empty_and_a_misspelt_one_is_refused() {
+        Cluster cluster("aa");
+        cluster.add_many("t", 4, {1, 2});
+        VERIFY_EMPTY(plan(cluster, {change::Balance{{}, {{1, 2}}}})->plan);
+        QCOMPARE(plan(cluster, {change::Balance{{}, {{9}}}}).error().broker, 9);
+    }
+
+    void a_moving_partition_accepts_only_the_factor_that_it_is_getting() {
+        using enum PlanRefusal::Reason;
+        Cluster cluster("aaa");
+        cluster.add("t", {1, 2, 3}).removing = {3};
+        const PartitionKey key{"t", 0};
+
+        VERIFY_EMPTY(plan(cluster, {change::SetReplicationFactor{2}})->plan);
+        for (const PlacementChange& refused :
+             std::vector<PlacementChange>{change::SetReplicationFactor{3}, change::MakeLeader{key, 1},
+                                          change::SetReplicas{key, {1, 2, 3}}})
+            QCOMPARE(plan(cluster, {refused}).error().reason, partition_moving);
+    }
+
+    void a_move_elects_the_preferred_leader_if_that_is_in_sync() {
+        for (const auto& [isr, leaders] : {std::pair(Ids{1, 2, 3}, 1), {{2, 3}, 0}}) {
+            Cluster cluster("aaaa");
+            auto& partition = cluster.add("t", {1, 2, 3});
+            partition.leader = 2;
+            partition.isr = isr;
+            QCOMPARE(plan(cluster, {change::MoveReplica{partition.key, 3, 4}})->effects[0].counts.leaders,
+                     leaders);
+        }
+    }
 };
 
 RIPARIUM_TEST(RealClustersTest)
