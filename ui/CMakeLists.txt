@@ -27,6 +27,7 @@ if(RIPARIUM_SANITIZE MATCHES "thread")
     target_link_libraries(riparium_qt_threads PRIVATE Qt6::Core)
     target_link_libraries(riparium_ui PRIVATE riparium_qt_threads)
 
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${qt_threads}")
     file(STRINGS "${qt_threads}" symbols REGEX "\"_Z")
     list(TRANSFORM symbols REPLACE ".*\"(.+)\"" "LINKER:--wrap=\\1")
     target_link_options(riparium_qt_threads INTERFACE ${symbols})

@@ -4,13 +4,14 @@
 //
 // The linker's option --wrap sends our calls here. The symbols are those of Qt 6.4.
 #include <QThreadPool>
+#include <cstdarg>
 #include <sanitizer/tsan_interface.h>
 
 namespace {
 
 using Slot = QtPrivate::QSlotObjectBase;
 
-/// What happened before its creation also happened before its call.
+/// Orders its creation, its call and its destruction. Whichever thread drops the last reference destroys it.
 class QueuedSlot final : public Slot {
 public:
     explicit QueuedSlot(Slot* inner) : Slot(&dispatch), inner_(inner) { __tsan_release(this); }
@@ -20,8 +21,10 @@ private:
         __tsan_acquire(slot);
         auto* queued = static_cast<QueuedSlot*>(slot);
 
-        if (operation == Call) queued->inner_->call(receiver, arguments);
-        if (operation == Destroy) {
+        if (operation == Call) {
+            queued->inner_->call(receiver, arguments);
+            __tsan_release(slot);
+        } else if (operation == Destroy) {
             queued->inner_->destroyIfLastRef();
             delete queued;
         }
@@ -37,6 +40,7 @@ private:
 #define START "_ZN11QThreadPool5startESt8functionIFvvEEi"
 #define WAIT_FOR_DONE "_ZN11QThreadPool11waitForDoneEi"
 #define DESTRUCTOR "_ZN11QThreadPoolD1Ev"
+#define DEREF_RESULTS "_ZNK20QFutureInterfaceBase6derefTEv"
 #define WRAP(symbol, result, name, parameters)                                                               \
     result real_##name parameters asm("__real_" symbol);                                                     \
     result name parameters asm("__wrap_" symbol);                                                            \
@@ -70,4 +74,25 @@ WRAP(WAIT_FOR_DONE, bool, wait_for_done, (QThreadPool * pool, int timeout_ms)) {
 WRAP(DESTRUCTOR, void, destroy_pool, (QThreadPool * pool)) {
     wait_for_done(pool, -1);
     real_destroy_pool(pool);
+}
+
+/// The thread that drops the last reference to a future destroys its results.
+WRAP(DEREF_RESULTS, bool, deref_results, (const void* future)) {
+    static char all_futures;
+    __tsan_release(&all_futures);
+    const bool has_references = real_deref_results(future);
+    __tsan_acquire(&all_futures);
+    return has_references;
+}
+
+// QProcess starts a child that shares our memory. The sanitizer's interceptor would treat that as a fork, and
+// thereby mark this process as the child.
+extern "C" int __clone(int (*run)(void*), void* stack, int flags, void* argument, ...);
+
+extern "C" int clone(int (*run)(void*), void* stack, int flags, void* argument, ...) noexcept {
+    std::va_list rest;
+    va_start(rest, argument);
+    int* const pid_fd = va_arg(rest, int*);
+    va_end(rest);
+    return __clone(run, stack, flags, argument, pid_fd);
 }
