@@ -188,9 +188,10 @@ private slots:
 
             const auto finding = finding_on(cluster, Practice::replica_balance);
             FOR_CASE(std::to_string(most), QCOMPARE(finding.has_value(), is_skewed));
-            if (finding)
+            if (finding) {
                 QCOMPARE(std::tuple(finding->broker, finding->found, finding->limit),
                          std::tuple(1, most, least));
+            }
         }
     }
 

@@ -286,10 +286,11 @@ private slots:
         // At this mean, 100 MB is excessive, and a plan aims at 80 MB.
         const std::tuple<double, double, bool> cases[]{
             {99, 0, false}, {100, 85, true}, {100, 86, false}, {300, 200, true}, {300, 201, false}};
-        for (const auto& [before, after, is_clear] : cases)
+        for (const auto& [before, after, is_clear] : cases) {
             QCOMPARE(
                 is_clear_improvement({{disk_bytes, before * 1e6, 1e9}}, {{disk_bytes, after * 1e6, 1e9}}),
                 is_clear);
+        }
     }
 
     void redirecting_leaves_every_replica_that_was_going_to_stay() {
@@ -308,9 +309,10 @@ private slots:
             redirected += leveled != planned && spread != leveled;
 
             for (std::size_t index = 0; index < planned.size(); ++index) {
-                for (const std::int32_t id : cluster.partitions[index].replicas)
+                for (const std::int32_t id : cluster.partitions[index].replicas) {
                     FOR_CASE(std::to_string(seed),
                              QCOMPARE_GE(has(spread[index], id), has(planned[index], id)));
+                }
             }
         }
         QCOMPARE_GT(redirected, 0);
