@@ -51,6 +51,8 @@ if(RIPARIUM_SANITIZE MATCHES "address")
     add_compile_definitions(_GLIBCXX_ASSERTIONS)
     # A call for each check compiles a third faster than inline code.
     add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=asan-instrumentation-with-call-threshold=0>)
+    # Beside GCC's shared libasan, the shared libubsan ignores log_path.
+    add_link_options("$<$<CXX_COMPILER_ID:GNU>:-static-libasan;-static-libubsan>")
 elseif(RIPARIUM_SANITIZE MATCHES "thread")
     add_compile_definitions(BOOST_ASIO_DISABLE_FENCED_BLOCK)
     add_compile_options(-Wno-tsan)
