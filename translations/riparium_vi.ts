@@ -8398,6 +8398,10 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
         <source>The application stopped after a failed write, which is correct. Give its command, so that the run can start it again.</source>
         <translation>Ứng dụng đã dừng sau một lần ghi thất bại, và như vậy là đúng. Hãy cung cấp lệnh của ứng dụng để lần chạy có thể khởi động lại nó.</translation>
     </message>
+    <message>
+        <source>The application did not commit past a failed write within --recovery-timeout. Raise that, or give its command.</source>
+        <translation>Ứng dụng không commit qua lần ghi thất bại trong thời gian --recovery-timeout. Hãy tăng giá trị đó, hoặc cung cấp lệnh của ứng dụng.</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>

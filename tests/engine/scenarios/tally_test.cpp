@@ -219,6 +219,17 @@ private slots:
         }
     }
 
+    void the_repeated_dead_letter_of_an_earlier_scenario_hides_no_lost_one() {
+        Run run({.dead_letter_topic = "dead"});
+        run.input("corrupt", Kind::corrupt);
+        run.tally->advance(true);
+        run.input("corrupt", Kind::corrupt);
+
+        run.now_ms -= 2; // It keeps the timestamp of the first input.
+        run.output("corrupt", {.destination = 1});
+        QCOMPARE(run.compare().dropped.count, 1);
+    }
+
     void a_dead_letter_may_have_an_event_time() {
         Run run({.dead_letter_topic = "dead"});
         run.input("corrupt", Kind::corrupt);

@@ -195,13 +195,17 @@ StepOutcome reject_write(RunContext& run, const std::string& topic,
 
     // If it still works, an early restart would repeat the record that its next commit or snapshot loses.
     // A group that commits less often than the recovery timeout cannot pass in any case.
-    const bool still_works = run.recorder.has_worked_since(run.now() - auto_commit_wait / 1s);
+    const auto still_works = [&] { return run.recorder.has_worked_since(run.now() - auto_commit_wait / 1s); };
     const bool will_commit = run.commits_offsets() || !run.recorder.groups().empty();
     const base::Duration next_commit = will_commit ? run.limit : longest_commit_interval;
-    if ((still_works || !run.setup.instances) && run.wait_until(next_commit, is_past_record)) return {};
+    if ((still_works() || !run.setup.instances) && run.wait_until(next_commit, is_past_record)) return {};
 
     if (!run.setup.instances) {
-        if (will_commit || !still_works) stop_for_lack_of_command(run);
+        if (!still_works()) stop_for_lack_of_command(run);
+        if (will_commit) {
+            run.stop(Text("The application did not commit past a failed write within --recovery-timeout. "
+                          "Raise that, or give its command."));
+        }
         return {};
     }
 

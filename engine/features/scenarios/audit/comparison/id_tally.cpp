@@ -92,6 +92,9 @@ private:
     std::vector<std::uint64_t> earlier_rows_; ///< The sorted IDs of the listed outputs at the last advance().
     std::vector<std::uint64_t> stale_rows_;   ///< The same before the first input.
 
+    std::unordered_set<std::int64_t>
+        earlier_unreadable_ms_; ///< The timestamps of those of earlier scenarios.
+
     // These are about the current scenario.
     std::int64_t unknown_ = 0, deleted_ = 0, without_id_ = 0;
     /// The offsets of tombstones, by key and partition.
@@ -236,7 +239,8 @@ void IdTally::mark_earlier_rows() {
 
 /// A dead letter has the value or the ID of its input. One that has those of no input is an envelope, and can
 /// stand for any earlier input. Newer inputs are matched first, because they have fewer candidates.
-/// A timestamp before that of all these inputs is an event time, and says nothing about the order.
+/// A timestamp before that of all these inputs is an event time, and says nothing about the order,
+/// unless it is that of an earlier scenario's input.
 Violations IdTally::dropped_records() const {
     if (unreadable_.empty()) return {};
 
@@ -252,7 +256,8 @@ Violations IdTally::dropped_records() const {
         const auto letter = std::ranges::find_if(unmatched, [&](const HashedRecord& it) {
             const bool is_envelope = !input_ids.contains(it.id) && !values_without_id_.contains(it.value);
             const bool is_its_own = it.value == input.value || (it.id != 0 && it.id == input.id);
-            if (it.place.timestamp_ms < first_ms) return is_its_own;
+            if (it.place.timestamp_ms < first_ms)
+                return is_its_own && !earlier_unreadable_ms_.contains(it.place.timestamp_ms);
             return it.place.timestamp_ms >= input.place.timestamp_ms && (is_envelope || is_its_own);
         });
 
@@ -368,6 +373,7 @@ void IdTally::advance(bool) {
 
     unknown_ = deleted_ = without_id_ = 0;
     tombstones_.clear();
+    for (const HashedRecord& input : unreadable_) earlier_unreadable_ms_.insert(input.place.timestamp_ms);
     unreadable_.clear();
     dead_letters_.clear();
     values_without_id_.clear();
