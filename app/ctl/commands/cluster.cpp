@@ -151,9 +151,10 @@ int cluster_status(const Invocation& call) {
         has_timed_out || (call.has("--wait") && !is_cluster_ready(cluster.rows()));
     if (!has_waited_in_vain && (!call.has("--check") || report.failures.empty())) return 0;
 
-    report_failure(fmt::format("The check failed: {}.",
-                               report.failures.empty() ? "maintenance"
-                                                       : fmt::to_string(fmt::join(report.failures, ", "))));
+    const char* const wait_cause = is_cluster_ready(cluster.rows()) ? "timeout" : "maintenance";
+    report_failure(
+        fmt::format("The check failed: {}.",
+                    report.failures.empty() ? wait_cause : fmt::to_string(fmt::join(report.failures, ", "))));
     return exit_unhealthy;
 }
 

@@ -204,11 +204,16 @@ int edit_and_save_context(const Invocation& call, api::Context context, const st
     return report_done(confirmation);
 }
 
+bool is_damaged_context(const std::string& name) {
+    std::vector<std::string> damaged;
+    return contexts::ContextStore().list(&damaged) && std::ranges::count(damaged, name) > 0;
+}
+
 int context_add(const Invocation& call) {
     const std::string& name = call.arguments[0];
     if (name == local_cluster_name)
         return usage_error("The name local is reserved for your local clusters. Choose another name.");
-    if (find_context(name)) {
+    if (find_context(name) || is_damaged_context(name)) {
         return report_failure(fmt::format(
             "The context {0} already exists. Change it with 'ripariumctl context set {0}'.", name));
     }
@@ -271,11 +276,13 @@ int context_set(const Invocation& call) {
 }
 
 int context_remove(const Invocation& call) {
-    std::vector<std::string> damaged;
-    (void)contexts::ContextStore().list(&damaged); // find_context() reports a failure.
-
     for (const std::string& name : call.arguments) {
-        if (std::ranges::count(damaged, name) > 0) continue;
+        if (is_damaged_context(name)) {
+            report_done(fmt::format(
+                "Warning: The file of {} is damaged, so its stored secrets cannot be found, and stay.",
+                name));
+            continue;
+        }
 
         const auto context = find_context(name);
         if (!context) return usage_error(context.error().detail);
