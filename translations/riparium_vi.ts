@@ -8402,6 +8402,10 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
         <source>The application did not commit past a failed write within --recovery-timeout. Raise that, or give its command.</source>
         <translation>Ứng dụng không commit qua lần ghi thất bại trong thời gian --recovery-timeout. Hãy tăng giá trị đó, hoặc cung cấp lệnh của ứng dụng.</translation>
     </message>
+    <message>
+        <source>A few inputs had a row before the run, so the loss of one would not show.</source>
+        <translation>Một vài đầu vào đã có dòng từ trước lần chạy, nên nếu một trong số đó bị mất thì sẽ không phát hiện được.</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>

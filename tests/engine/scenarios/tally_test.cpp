@@ -373,6 +373,17 @@ private slots:
         VERIFY_CONTAINS(run.compare().mismatch.english(), "Delete the old rows first.");
     }
 
+    void a_single_row_of_an_earlier_run_is_reported_as_not_covered() {
+        Run run({.list_outputs = "rows"});
+        QVERIFY(run.list(Listing::outputs, {"0"}));
+        run.tally->advance(true);
+        run.orders(2);
+        QVERIFY(run.list(Listing::outputs, {"0", "1"}));
+
+        const scenarios::Text gaps = scenarios::Text::join(run.compare().not_covered);
+        VERIFY_CONTAINS(gaps.english(), "had a row before the run");
+    }
+
     void only_newly_accepted_inputs_need_outputs() {
         Run run({.list_inputs = "accepted"});
         QVERIFY(run.list(Listing::inputs, {"1"}));

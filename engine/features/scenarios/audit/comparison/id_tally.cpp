@@ -77,6 +77,7 @@ private:
     void excuse_deleted_keys();
     void mark_earlier_rows();
     Violations dropped_records() const;
+    std::int64_t inputs_with_stale_rows() const;
     Text mismatch_of(const Comparison& comparison) const;
     void remove_input_places(Violations& violations) const;
 
@@ -269,6 +270,12 @@ Violations IdTally::dropped_records() const {
     return dropped.result();
 }
 
+std::int64_t IdTally::inputs_with_stale_rows() const {
+    return std::ranges::count_if(ledger_.inputs, [this](const LedgerInput& it) {
+        return it.is_new && std::ranges::binary_search(stale_rows_, it.id);
+    });
+}
+
 Text IdTally::mismatch_of(const Comparison& comparison) const {
     if (ledger_.source == Ledger::Source::outputs) return {};
 
@@ -291,10 +298,7 @@ Text IdTally::mismatch_of(const Comparison& comparison) const {
     }
 
     const std::int64_t tolerated = std::max<std::int64_t>(3, inputs / 50);
-    const auto has_stale_row = [this](const LedgerInput& it) {
-        return it.is_new && std::ranges::binary_search(stale_rows_, it.id);
-    };
-    if (std::ranges::count_if(ledger_.inputs, has_stale_row) > tolerated) {
+    if (inputs_with_stale_rows() > tolerated) {
         return Text("The command %1 listed the IDs of new inputs before the run, which could hide a loss. "
                     "Delete the old rows first.",
                     application_.list_outputs);
@@ -351,6 +355,10 @@ Findings IdTally::compare(const std::vector<Destination>& destinations) {
     }
     if (comparison.repeated_inputs > 0)
         found.not_covered.push_back(Text("A few inputs share an ID, so the loss of one would not show."));
+    if (inputs_with_stale_rows() > 0) {
+        found.not_covered.push_back(
+            Text("A few inputs had a row before the run, so the loss of one would not show."));
+    }
     if (without_id_ > 0) {
         found.not_covered.push_back(
             Text::plural(without_id_, "%n input lacks the field %1, and was not compared.",
