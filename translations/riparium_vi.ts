@@ -8406,6 +8406,18 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
         <source>A few inputs had a row before the run, so the loss of one would not show.</source>
         <translation>Một vài đầu vào đã có dòng từ trước lần chạy, nên nếu một trong số đó bị mất thì sẽ không phát hiện được.</translation>
     </message>
+    <message>
+        <source>out of range</source>
+        <translation>nằm ngoài phạm vi</translation>
+    </message>
+    <message>
+        <source>It has committed records that the log does not have, so it may skip new ones. Reset its offsets.</source>
+        <translation>Group đã commit các record không có trong log nên có thể bỏ qua record mới. Hãy đặt lại offset của group.</translation>
+    </message>
+    <message>
+        <source>Group %1 is %2 in %3</source>
+        <translation>Group %1 %2 ở %3</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>

@@ -33,15 +33,43 @@ base::Result<> read_commits(BlockingSession& session, api::RowStore& rows) {
     return {};
 }
 
+/// Call it after read_commits(), because a commit that is newer than an end can be beyond it.
+base::Result<> read_passed_ends(BlockingSession& session, api::RowStore& rows) {
+    api::FindOffsets request{.timestamp_ms = api::latest_timestamp, .skips_unavailable = true};
+    for (const auto& [id, group] : rows.groups) {
+        for (const api::GroupOffset& commit : group.offsets) {
+            const auto partition = rows.partitions.find({commit.topic, commit.partition});
+            if (partition != rows.partitions.end() && commit.offset > partition->second.high_watermark)
+                request.places.push_back(commit);
+        }
+    }
+    if (request.places.empty()) return {};
+
+    const auto response = session.request<api::OffsetsResponse>(request);
+    if (!response) return response.error();
+
+    for (const api::GroupOffset& place : request.places)
+        rows.partitions.at({place.topic, place.partition}).offsets_unknown = true;
+    for (const api::GroupOffset& end : response->offsets) {
+        const auto partition = rows.partitions.find({end.topic, end.partition});
+        if (partition == rows.partitions.end()) continue;
+
+        partition->second.high_watermark = end.offset;
+        partition->second.offsets_unknown = false;
+    }
+    return {};
+}
+
 base::Result<std::vector<api::StalledGroup>> read_stalled_groups(const Invocation& call, api::RowStore rows,
                                                                  std::span<const api::Client> clients,
                                                                  const HealthOptions& options) {
+    // The loop below does not wait for polls.
     if (rows.cluster.external)
-        rows.cluster.external->data[api::DataKind::groups].interval_ms = 0; // See read_commits().
+        for (auto& [kind, status] : rows.cluster.external->data) status.interval_ms = 0;
 
     api::GroupWatch watch(options.commit_wait_ms);
     watch.observe(rows, clients, base::SystemClock().wall_ms());
-    if (!watch.next_request()) return watch.stalled();
+    if (!watch.next_request() && !watch.awaits_commits()) return watch.stalled();
 
     const auto selection = select_cluster(call);
     if (!selection) return selection.error();
@@ -57,6 +85,7 @@ base::Result<std::vector<api::StalledGroup>> read_stalled_groups(const Invocatio
 
         std::this_thread::sleep_for(std::chrono::seconds(1));
         if (const auto read = read_commits(session, rows); !read) return read.error();
+        if (const auto read = read_passed_ends(session, rows); !read) return read.error();
         watch.observe(rows, clients, base::SystemClock().wall_ms());
     }
 }

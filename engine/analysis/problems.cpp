@@ -478,10 +478,12 @@ Problem group_problem(ProblemKind kind, std::vector<StalledGroup> groups) {
 
 void add_group_problems(std::span<const StalledGroup> groups, std::vector<Problem>& problems) {
     using enum StalledGroup::State;
-    static const std::map<StalledGroup::State, ProblemKind> kinds{{stalled, ProblemKind::group_stalled},
-                                                                  {stopped, ProblemKind::group_stopped},
-                                                                  {unknown, ProblemKind::group_unknown},
-                                                                  {abandoned, ProblemKind::groups_abandoned}};
+    static const std::map<StalledGroup::State, ProblemKind> kinds{
+        {stalled, ProblemKind::group_stalled},
+        {out_of_range, ProblemKind::group_out_of_range},
+        {stopped, ProblemKind::group_stopped},
+        {unknown, ProblemKind::group_unknown},
+        {abandoned, ProblemKind::groups_abandoned}};
 
     std::map<StalledGroup::State, std::vector<StalledGroup>> by_state;
     for (const StalledGroup& group : groups) by_state[group.state].push_back(group);

@@ -36,6 +36,7 @@ enum class ProblemKind {
     writes_wait,            ///< An ISR member is not fetching: `partitions`, `causes`
     client_unhealthy,       ///< `client`, `since_ms`; `total` further clients are not listed.
     group_stalled,          ///< `groups`, largest lag first, and `total` more.
+    group_out_of_range,     ///< Likewise.
     group_stopped,          ///< Likewise.
     group_unknown,          ///< Likewise.
     groups_abandoned,       ///< Likewise.

@@ -12,10 +12,10 @@ namespace {
 
 constexpr std::int64_t overdue_age_ms = 60'000, abandoned_age_ms = 86'400'000;
 
-const DataStatus* group_poll_status(const ClusterRow& cluster) {
+const DataStatus* poll_status(const ClusterRow& cluster, DataKind kind) {
     if (!cluster.external) return nullptr;
 
-    const auto found = cluster.external->data.find(DataKind::groups);
+    const auto found = cluster.external->data.find(kind);
     return found == cluster.external->data.end() ? nullptr : &found->second;
 }
 
@@ -99,9 +99,11 @@ void GroupWatch::observe(const RowStore& rows, std::span<const Client> clients, 
     observed_ms_ = now_ms;
 
     // A poll that fails, as one does whenever a broker dies, neither begins nor ends a stall.
-    const DataStatus* poll = group_poll_status(rows.cluster);
+    const DataStatus* poll = poll_status(rows.cluster, DataKind::groups);
     if (poll && poll->availability == Availability::failing) return;
     poll_delay_ms_ = poll ? 2 * poll->interval_ms : 0;
+    const DataStatus* end_poll = poll_status(rows.cluster, DataKind::offsets);
+    end_delay_ms_ = end_poll ? 2 * end_poll->interval_ms : 0;
     now_ms_ = now_ms;
 
     // Connectors and services such as Firehose know when they must commit, and report their own stalls.
@@ -173,8 +175,15 @@ void GroupWatch::track(Watched& group, const GroupRow& row, const RowStore& rows
         Position& position = group.positions.try_emplace(key, first).first->second;
         if (commit && commit->offset != position.committed) track_commit(group, partition, commit->offset);
 
+        const bool seems_out_of_range =
+            is_readable && commit && (commit->state == CommitState::truncated || commit->offset > end);
+        if (!seems_out_of_range)
+            position.out_of_range_since_ms.reset();
+        else if (!position.out_of_range_since_ms)
+            position.out_of_range_since_ms = now_ms_;
+
         position.offset = std::max(position.committed, partition.log_start_offset);
-        position.lag = is_readable ? lag_between(position.offset, end).value_or(0) : 0;
+        position.lag = is_readable && !seems_out_of_range ? end - std::min(position.offset, end) : 0;
         if (position.lag > 0 && age_of(key, position) != RecordAges::Age::none) continue;
 
         position.since_ms = now_ms_;
@@ -271,6 +280,12 @@ bool GroupWatch::may_still_commit(const Watched& group, const Position& position
            now_ms_ - position.since_ms < commit_wait_ms_ + poll_delay_ms_;
 }
 
+/// A commit can be newer than the end of the log that was last read, and a running consumer corrects its own.
+bool GroupWatch::is_out_of_range(const Position& position) const {
+    const std::int64_t wait_ms = commit_wait_ms_ + std::max(poll_delay_ms_, end_delay_ms_);
+    return position.out_of_range_since_ms && now_ms_ - *position.out_of_range_since_ms > wait_ms;
+}
+
 std::optional<StalledGroup::State> GroupWatch::state_in(const Watched& group, const PartitionKey& key) const {
     using Age = RecordAges::Age;
     using State = StalledGroup::State;
@@ -291,6 +306,8 @@ std::optional<StalledGroup::State> GroupWatch::state_in(const Watched& group, co
 bool GroupWatch::awaits_commits() const {
     for (const auto& [id, group] : groups_) {
         for (const auto& [key, position] : group.positions) {
+            if (position.out_of_range_since_ms && !is_out_of_range(position)) return true;
+
             const auto state = state_in(group, key);
             if (state && may_still_commit(group, position, *state)) return true;
         }
@@ -302,9 +319,12 @@ std::vector<StalledGroup> GroupWatch::stalled() const {
     std::vector<StalledGroup> all;
     for (const auto& [id, group] : groups_) {
         StalledGroup found{id, StalledGroup::State::unknown};
+        StalledGroup out_of_range{id, StalledGroup::State::out_of_range};
         LagSum lag;
 
         for (const auto& [key, position] : group.positions) {
+            if (is_out_of_range(position)) out_of_range.partitions.push_back(key);
+
             const auto state = state_in(group, key);
             if (!state || may_still_commit(group, position, *state) || is_catching_up(group, key, position))
                 continue;
@@ -315,7 +335,10 @@ std::vector<StalledGroup> GroupWatch::stalled() const {
         }
 
         found.lag = lag.records().value_or(0);
-        if (!found.partitions.empty()) all.push_back(std::move(found));
+        if (!out_of_range.partitions.empty())
+            all.push_back(std::move(out_of_range));
+        else if (!found.partitions.empty())
+            all.push_back(std::move(found));
     }
     return all;
 }

@@ -21,11 +21,12 @@ struct StalledGroup {
         abandoned, ///< Like `stopped`, and the record has waited for a day.
         stopped,   ///< It has no members and no connected client.
         stalled,
+        out_of_range, ///< Its commit is beyond the end of the log, or the log was truncated below it.
     };
 
     std::string id;
     State state = State::stalled;
-    std::int64_t lag = 0; ///< In `partitions`.
+    std::int64_t lag = 0; ///< In `partitions`. A group that is out of range has none.
     std::vector<PartitionKey> partitions{};
 };
 
@@ -81,7 +82,8 @@ public:
     /// If the request has failed, pass an empty response.
     void add_response(const FindRecordTimes& request, const RecordTimesResponse& response);
 
-    /// Whether a group that was behind at first still has time to commit. A short check ends when none has.
+    /// Whether a group that was behind at first, or seems out of range, still has time to commit. A short
+    /// check ends when none has.
     bool awaits_commits() const;
     /// Sorted by ID.
     std::vector<StalledGroup> stalled() const;
@@ -96,6 +98,7 @@ private:
         bool is_initial = false;   ///< It was behind when it was first seen, so `since_ms` is too late.
         std::array<std::int64_t, 2> last_waits_ms{}; ///< How long the last two commits took.
         bool was_restarted = false;                  ///< The group has been started once at this offset.
+        std::optional<std::int64_t> out_of_range_since_ms{};
     };
     struct Watched {
         bool is_running = false;         ///< It has members or a connected client.
@@ -113,11 +116,13 @@ private:
     bool has_waited_too_long(const Position& position) const;
     bool is_catching_up(const Watched& group, const PartitionKey& key, const Position& position) const;
     bool may_still_commit(const Watched& group, const Position& position, StalledGroup::State state) const;
+    bool is_out_of_range(const Position& position) const;
     std::optional<RecordAges::Age> age_of(const PartitionKey& key, const Position& position) const;
     std::optional<StalledGroup::State> state_in(const Watched& group, const PartitionKey& key) const;
 
     std::int64_t commit_wait_ms_;
     std::int64_t poll_delay_ms_ = 0; ///< For how long a commit on an external cluster can go unseen.
+    std::int64_t end_delay_ms_ = 0;  ///< Likewise, a new end of a log.
     std::int64_t now_ms_ = 0;        ///< It stands still while polls fail.
     std::int64_t observed_ms_ = 0;
     std::map<std::string, Watched> groups_;

@@ -43,6 +43,8 @@ ApplicationState application_state_of(const Problem& problem) {
         return ApplicationState::failing;
     case ProblemKind::group_stalled:
         return ApplicationState::stalled;
+    case ProblemKind::group_out_of_range:
+        return ApplicationState::degraded;
     case ProblemKind::group_stopped:
         return ApplicationState::stopped;
     case ProblemKind::group_unknown:

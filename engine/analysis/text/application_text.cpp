@@ -87,6 +87,11 @@ Description group_state_text(StalledGroup::State state) {
         return {Text("stalled"), Text("Its next record has waited for over a minute. Check whether the "
                                       "consumer is paused, or fails on that record.")};
 
+    case StalledGroup::State::out_of_range:
+        return {Text("out of range"),
+                Text("It has committed records that the log does not have, so it may skip new ones. "
+                     "Reset its offsets.")};
+
     case StalledGroup::State::stopped:
         return {Text("stopped"),
                 Text("It has no members, and records are waiting. Start its consumer, or delete the group.")};

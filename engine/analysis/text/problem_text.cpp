@@ -329,6 +329,10 @@ Description describe_group_problem(const Problem& problem) {
     std::vector<std::string> names;
     if (problem.groups.size() == 1) {
         for (const PartitionKey& key : first.partitions) names.push_back(partition_text(key).english());
+        if (first.state == StalledGroup::State::out_of_range) {
+            return {Text("Group %1 is %2 in %3", short_name(first.id), state.title, first_names_text(names)),
+                    state.detail};
+        }
         return {Text("Group %1 is %2, with a lag of %3 in %4", short_name(first.id), state.title,
                      Text::number(first.lag), first_names_text(names)),
                 state.detail};
@@ -432,6 +436,7 @@ Description describe_problem(const Problem& problem, const ClusterRow& cluster, 
     case client_unhealthy:
         return describe_client_problem(problem);
     case group_stalled:
+    case group_out_of_range:
     case group_stopped:
     case group_unknown:
     case groups_abandoned:

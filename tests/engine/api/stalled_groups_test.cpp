@@ -125,6 +125,41 @@ private slots:
         QCOMPARE(cluster.after(10), GroupState::unknown);
     }
 
+    void a_commit_beyond_the_end_is_out_of_range_unless_the_end_was_only_late() {
+        WatchedCluster cluster(0);
+        cluster.mailer().offsets[0].offset = 5;
+        QVERIFY(!cluster.after(7));
+        QVERIFY(cluster.watch.awaits_commits());
+
+        QCOMPARE(cluster.after(1), GroupState::out_of_range);
+        QVERIFY(!cluster.watch.awaits_commits());
+        const std::vector<Problem> problems = problems_of(cluster.rows, {}, cluster.watch.stalled());
+        QCOMPARE(summary_of(cluster.rows, problems).applications, ApplicationState::degraded);
+
+        cluster.write("orders", 0, 5);
+        QVERIFY(!cluster.after(1));
+    }
+
+    void a_truncated_commit_stays_out_of_range_when_the_log_grows_past_it() {
+        WatchedCluster cluster(1);
+        cluster.write("orders", 900, 10);
+        cluster.write("payments", 900);
+        cluster.mailer().offsets[0] = {"orders", 0, 5, 0, CommitState::truncated};
+        QCOMPARE(cluster.after(100), GroupState::out_of_range);
+        QCOMPARE(cluster.watch.stalled()[0].partitions, (std::vector<PartitionKey>{{"orders", 0}}));
+
+        cluster.mailer().offsets = {{"orders", 0, 10}, {"payments", 0, 1}};
+        QVERIFY(!cluster.after(1));
+    }
+
+    void a_busy_group_is_not_out_of_range_while_the_ends_are_polled_less_often() {
+        WatchedCluster cluster(1);
+        cluster.rows.cluster.external.emplace().data[DataKind::offsets].interval_ms = 30'000;
+        cluster.mailer().offsets[0].offset = 5;
+        QVERIFY(!cluster.after(60));
+        QVERIFY(!cluster.after(600, [&] { ++cluster.mailer().offsets[0].offset; }));
+    }
+
     void a_blocked_partition_is_told_from_catching_up() {
         WatchedCluster cluster(1);
         cluster.write("orders", 900, 20);

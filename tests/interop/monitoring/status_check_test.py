@@ -118,6 +118,17 @@ class StatusCheck(unittest.TestCase):
         for where in self.local, self.external:
             until_equal(lambda: self.check(where)['check_failures'], [])
 
+    def test_a_commit_beyond_the_end_of_the_log_is_a_problem(self):
+        self.write('orders', 0, 0)
+        self.commit('mailer', 'orders', 50)
+
+        def report(where):
+            return run_cli('status', '--check', '--commit-wait', '1s', *where, code=None)
+
+        for where in self.local, self.external:
+            until(lambda: 'Group mailer is out of range in orders-0' in report(where).stdout, 'the problem')
+            self.assertEqual(report(where).returncode, 3)
+
     def test_one_blocked_partition_is_a_problem(self):
         self.write('idle', *[900] * 20)
         self.commit('mailer', 'idle', 0)
