@@ -17,7 +17,7 @@ from harness.aws import expect_error
 from harness.msk_connect import create_role
 from harness.raw_client import ctl_output
 from harness.server import ROOT, Folder, ripariumctl
-from harness.waiting import until
+from harness.waiting import until, until_equal
 
 ALLOW_LIST = ROOT / 'engine/aws/gateway/upstream/allow_list.cpp'
 ROLE = aws.SERVICE_ROLE
@@ -874,6 +874,32 @@ class Emulator(unittest.TestCase):
         sns.publish(TopicArn=topic, Message='first')
         self.assertIn('again', until(lambda: self.take(queue), 'the 17th event'))
         self.assertEqual(s3.list_objects_v2(Bucket='looping')['KeyCount'], 8)
+
+    def test_a_loop_through_a_queue_stops_and_keeps_its_last_message(self):
+        functions, counts = self.client('lambda'), self.queue('counts')
+        attributes = {'VisibilityTimeout': '600'}
+        queue = self.sqs.create_queue(QueueName='resending', Attributes=attributes)['QueueUrl']
+        function = self.function_with_role(
+            'resending',
+            f"""
+            import boto3
+            sqs, count = boto3.client('sqs'), int(event['Records'][0]['body'])
+            sqs.send_message(QueueUrl='{counts}', MessageBody=str(count))
+            sqs.send_message(QueueUrl='{queue}', MessageBody=str(count + 1))""",
+        )
+        self.allow_role('resending', '*', '*')
+        source = arn_of('sqs', 'resending')
+        mapping = functions.create_event_source_mapping(FunctionName=function, EventSourceArn=source)['UUID']
+        self.addCleanup(functions.delete_event_source_mapping, UUID=mapping)
+
+        self.sqs.send_message(QueueUrl=queue, MessageBody='1')
+        until_equal(
+            lambda: functions.get_event_source_mapping(UUID=mapping)['LastProcessingResult'], 'FAILED'
+        )
+
+        self.assertCountEqual(map(int, iter(lambda: self.take(counts), None)), range(1, 17))
+        kept = self.sqs.get_queue_attributes(QueueUrl=queue, AttributeNames=['All'])['Attributes']
+        self.assertEqual(kept['ApproximateNumberOfMessagesNotVisible'], '1')
 
     def kill_emulator(self):
         def process():

@@ -1,25 +1,12 @@
 """Puts the events of S3, SNS and Lambda in the outbox. MiniStack would keep them only in a thread."""
 
-import contextvars
 import json
 
-from riparium_aws.adapter.patching import Module, Original, Response, replaces
+from riparium_aws.adapter.loop_detection import current_depth, track_depth
+from riparium_aws.adapter.patching import Module, Original, replaces
 from riparium_aws.adapter.queues import dead_letter_queue_of
-from riparium_aws.functions.runner import depth_of
 from riparium_aws.json_types import Json, JsonObject
 from riparium_aws.outbox import Event, Outbox
-
-# The Event.depth of what the current request or delivery causes.
-current_depth = contextvars.ContextVar('current_depth', default=0)
-
-
-def track_depth(service: Module) -> None:
-    @replaces(service, 'handle_request')
-    async def handle_request(
-        original: Original, method: str, path: str, headers: dict[str, str], *more: object, **options: object
-    ) -> Response:
-        current_depth.set(depth_of(headers.get('x-amzn-trace-id', '')))
-        return await original(method, path, headers, *more, **options)
 
 
 def accept_notifications(s3: Module, outbox: Outbox) -> None:

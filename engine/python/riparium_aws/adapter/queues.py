@@ -7,6 +7,13 @@ import time
 from collections.abc import Iterator
 
 from riparium_aws.adapter.functions import response_of
+from riparium_aws.adapter.loop_detection import (
+    add_trace_header,
+    current_depth,
+    depth_of_batch,
+    invoke_unless_recursive,
+    track_depth,
+)
 from riparium_aws.adapter.patching import Module, Original, Response, replaces
 from riparium_aws.adapter.state import State
 from riparium_aws.deliveries import failed_messages, identity_of
@@ -63,6 +70,14 @@ def may_redrive(sqs: Module, gateway: Gateway | None, queue: JsonObject) -> bool
 
 
 def install(sqs: Module, state: State, gateway: Gateway | None) -> None:
+    track_depth(sqs)
+
+    @replaces(sqs, '_build_send_sys_attrs')
+    def system_attributes(original: Original, now: float, given: JsonObject) -> JsonObject:
+        attributes = original(now, given)
+        add_trace_header(attributes, current_depth.get())
+        return attributes
+
     @replaces(sqs, 'handle_request')
     async def handle_request(
         original: Original, method: str, path: str, headers: dict[str, str], *more: object
@@ -179,7 +194,7 @@ def delete_only_handled_messages(lambda_svc: Module, state: State) -> None:
         from ministack.services import sqs
 
         receipts = {message['id']: message['receipt_handle'] for message in batch}
-        result = lambda_svc._execute_function(function, event)
+        result = invoke_unless_recursive(lambda_svc, function, event, depth_of_batch(event) + 1)
         if result.get('error'):
             failed = set(receipts)
         elif 'ReportBatchItemFailures' in mapping['FunctionResponseTypes']:
