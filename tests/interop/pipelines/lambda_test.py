@@ -141,6 +141,8 @@ class Plaintext(MappingTest):
                 aws.expect_error(self.create, **wrong)[:2], (400, 'InvalidParameterValueException'), wrong
             )
 
+        self.assertIn('not support', aws.expect_error(self.create, ParallelizationFactor=2)[2])
+
         self.assertEqual(self.client.delete_event_source_mapping(UUID=self.uuid)['State'], 'Deleting')
         self.assertEqual(aws.expect_error(self.get)[:2], (404, 'ResourceNotFoundException'))
 

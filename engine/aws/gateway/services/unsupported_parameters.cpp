@@ -33,7 +33,8 @@ constexpr UnsupportedParameter refused_parameters[] = {
      "ListAttachedRolePolicies.PathPrefix ListAttachedUserPolicies.PathPrefix "
      "ListAttachedGroupPolicies.PathPrefix ListEntitiesForPolicy.PathPrefix PolicyUsageFilter",
      "Omit it, and filter the result.", "/"},
-    {"lambda", "Queues DocumentDBEventSourceConfig TumblingWindowInSeconds", "Omit it for a Kafka source."},
+    {"lambda", "Queues DocumentDBEventSourceConfig ParallelizationFactor TumblingWindowInSeconds",
+     "Omit it for a Kafka source."},
     {"logs", "DescribeLogGroups.logGroupClass", "Omit it, and filter the result."},
     {"monitoring", "ChildrenOfAlarmName ParentsOfAlarmName",
      "Omit it, because there are no composite alarms."},
