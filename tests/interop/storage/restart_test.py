@@ -13,10 +13,9 @@ import unittest
 from confluent_kafka import admin as confluent_admin
 
 from harness import clients
-from harness.control import ctl, status
+from harness.control import await_settled, ctl, status
 from harness.refusals import refused, snapshot
 from harness.server import CTL, Folder, Server
-from harness.waiting import attempts
 
 GIB = 1 << 30
 RECORDS = [(b'k%d' % number, b'value %d' % number, []) for number in range(300)]
@@ -37,18 +36,6 @@ def setting(running, kind, name, key):
 
 def addresses(folder):
     return {broker['id']: broker['address'] for broker in status(folder)['brokers']}
-
-
-def await_partitions(folder, partitions):
-    """Waits until there are `partitions` user partitions, each with a leader and a full ISR."""
-    for _ in attempts(lambda: counts):
-        rows = status(folder)
-        counts = rows['partitions']
-        users = sum(
-            topic['partitions'] for topic in rows['topics'] if not topic['internal']
-        )  # A consumer creates an internal topic.
-        if users == partitions and counts['offline'] + counts['under_replicated'] == 0:
-            return
 
 
 class Restart(unittest.TestCase):
@@ -88,7 +75,7 @@ class Restart(unittest.TestCase):
         )
         self.assertEqual(addresses(data), before)
 
-        await_partitions(data, 6)
+        await_settled(data)
         described = clients.admin(running).list_topics(timeout=30)
         self.assertEqual(set(described.brokers), {1, 3, 4, 5})
         for partition in described.topics['orders'].partitions.values():
@@ -256,7 +243,7 @@ class Restart(unittest.TestCase):
             self.assertEqual({broker: now[broker] for broker in before}, before)
             self.assertEqual(set(now), {1, 2, 3, 8})
 
-            await_partitions(data, 3)
+            await_settled(data)
             self.assertEqual(clients.Confluent.consume(running, 'orders', len(RECORDS)), RECORDS)
 
             events = ctl(data, 'cluster', 'events')[1]
