@@ -118,6 +118,11 @@ private slots:
         click(dialog->submitButton());
         QCOMPARE(clicks, 6);
 
+        // The brokers are still restarting.
+        const QPointer<QLabel> error = dialog->findChild<QLabel*>(u"dialogError"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!error || !error->window()->isVisible() || error->isVisible(), timeout_ms);
+        QCOMPARE(error ? error->text() : QString(), QString());
+
         const auto* matrix = page->findChild<ui::AccessMatrix*>();
         const auto rightsOn = [&](const char* name) {
             return matrix->indexOf({"User:carol", {api::ResourceKind::topic, name}}).data().toString();
