@@ -8412,7 +8412,7 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
     </message>
     <message>
         <source>It has committed records that the log does not have, so it may skip new ones. Reset its offsets.</source>
-        <translation>Group đã commit các record không có trong log nên có thể bỏ qua record mới. Hãy đặt lại offset của group.</translation>
+        <translation>Group đã commit các bản ghi không có trong log nên có thể bỏ qua bản ghi mới. Hãy đặt lại offset của group.</translation>
     </message>
     <message>
         <source>Group %1 is %2 in %3</source>
