@@ -68,25 +68,28 @@ base::Result<std::vector<api::StalledGroup>> read_stalled_groups(const Invocatio
         for (auto& [kind, status] : rows.cluster.external->data) status.interval_ms = 0;
 
     api::GroupWatch watch(options.commit_wait_ms);
-    watch.observe(rows, clients, base::SystemClock().wall_ms());
+    const std::int64_t started_ms = base::SystemClock().wall_ms();
+    watch.observe(rows, clients, started_ms);
     if (!watch.next_request() && !watch.awaits_commits()) return watch.stalled();
 
     const auto selection = select_cluster(call);
     if (!selection) return selection.error();
     BlockingSession session(*selection, BlockingSession::Rows::without, std::chrono::seconds(10));
 
-    for (;;) {
+    for (std::int64_t now_ms = started_ms;;) {
         while (const auto request = watch.next_request()) {
             const auto response = session.request<api::RecordTimesResponse>(*request);
             if (!response) return response.error();
             watch.add_response(*request, *response);
         }
-        if (!watch.awaits_commits()) return watch.stalled();
+        if (!watch.awaits_commits() || now_ms - started_ms > options.commit_wait_ms) return watch.stalled();
 
         std::this_thread::sleep_for(std::chrono::seconds(1));
         if (const auto read = read_commits(session, rows); !read) return read.error();
         if (const auto read = read_passed_ends(session, rows); !read) return read.error();
-        watch.observe(rows, clients, base::SystemClock().wall_ms());
+
+        now_ms = base::SystemClock().wall_ms();
+        watch.observe(rows, clients, now_ms);
     }
 }
 

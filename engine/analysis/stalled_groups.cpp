@@ -161,6 +161,9 @@ void GroupWatch::track(Watched& group, const GroupRow& row, const RowStore& rows
     const auto partitions = consumed_partitions(row, group.topics, rows);
     std::erase_if(group.positions, [&](const auto& entry) { return !partitions.contains(entry.first); });
 
+    const DataStatus* end_poll = poll_status(rows.cluster, DataKind::offsets);
+    const bool are_ends_current = !end_poll || end_poll->availability != Availability::failing;
+
     for (const auto& [key, commit] : partitions) {
         const PartitionRow& partition = rows.partitions.at(key);
         const bool is_readable =
@@ -175,15 +178,14 @@ void GroupWatch::track(Watched& group, const GroupRow& row, const RowStore& rows
         Position& position = group.positions.try_emplace(key, first).first->second;
         if (commit && commit->offset != position.committed) track_commit(group, partition, commit->offset);
 
-        const bool seems_out_of_range =
-            is_readable && commit && (commit->state == CommitState::truncated || commit->offset > end);
+        const bool seems_out_of_range = is_readable && are_ends_current && commit && commit->offset > end;
         if (!seems_out_of_range)
             position.out_of_range_since_ms.reset();
         else if (!position.out_of_range_since_ms)
             position.out_of_range_since_ms = now_ms_;
 
         position.offset = std::max(position.committed, partition.log_start_offset);
-        position.lag = is_readable && !seems_out_of_range ? end - std::min(position.offset, end) : 0;
+        position.lag = is_readable ? end - std::min(position.offset, end) : 0;
         if (position.lag > 0 && age_of(key, position) != RecordAges::Age::none) continue;
 
         position.since_ms = now_ms_;
@@ -335,7 +337,7 @@ std::vector<StalledGroup> GroupWatch::stalled() const {
         }
 
         found.lag = lag.records().value_or(0);
-        if (!out_of_range.partitions.empty())
+        if (!out_of_range.partitions.empty() && found.state != StalledGroup::State::stalled)
             all.push_back(std::move(out_of_range));
         else if (!found.partitions.empty())
             all.push_back(std::move(found));

@@ -21,7 +21,7 @@ struct StalledGroup {
         abandoned, ///< Like `stopped`, and the record has waited for a day.
         stopped,   ///< It has no members and no connected client.
         stalled,
-        out_of_range, ///< Its commit is beyond the end of the log, or the log was truncated below it.
+        out_of_range, ///< Its commit is beyond the end of the log.
     };
 
     std::string id;

@@ -140,16 +140,18 @@ private slots:
         QVERIFY(!cluster.after(1));
     }
 
-    void a_truncated_commit_stays_out_of_range_when_the_log_grows_past_it() {
+    void a_stall_is_not_hidden_by_a_commit_that_is_out_of_range() {
         WatchedCluster cluster(1);
-        cluster.write("orders", 900, 10);
+        cluster.mailer().offsets[0].offset = 5;
         cluster.write("payments", 900);
-        cluster.mailer().offsets[0] = {"orders", 0, 5, 0, CommitState::truncated};
-        QCOMPARE(cluster.after(100), GroupState::out_of_range);
-        QCOMPARE(cluster.watch.stalled()[0].partitions, (std::vector<PartitionKey>{{"orders", 0}}));
+        QCOMPARE(cluster.after(10), GroupState::stalled);
+    }
 
-        cluster.mailer().offsets = {{"orders", 0, 10}, {"payments", 0, 1}};
-        QVERIFY(!cluster.after(1));
+    void no_commit_is_out_of_range_while_the_ends_cannot_be_polled() {
+        WatchedCluster cluster(1);
+        cluster.rows.cluster.external.emplace().data[DataKind::offsets].availability = Availability::failing;
+        cluster.mailer().offsets[0].offset = 5;
+        QVERIFY(!cluster.after(100));
     }
 
     void a_busy_group_is_not_out_of_range_while_the_ends_are_polled_less_often() {

@@ -2,6 +2,7 @@
 best practices.
 """
 
+import itertools
 import json
 import os
 import socket
@@ -128,6 +129,15 @@ class StatusCheck(unittest.TestCase):
         for where in self.local, self.external:
             until(lambda: 'Group mailer is out of range in orders-0' in report(where).stdout, 'the problem')
             self.assertEqual(report(where).returncode, 3)
+
+    def test_a_check_ends_although_a_group_keeps_committing_beyond_the_end(self):
+        self.commit('mailer', 'orders', 50)
+        command = [CTL, 'status', '--commit-wait', '3s', *self.local]
+        check = self.enterContext(subprocess.Popen(command, stdout=subprocess.DEVNULL))
+        self.addCleanup(check.kill)
+
+        offsets = itertools.count(51)
+        until(lambda: self.commit('mailer', 'orders', next(offsets)) or check.poll() is not None, 'its end')
 
     def test_one_blocked_partition_is_a_problem(self):
         self.write('idle', *[900] * 20)
