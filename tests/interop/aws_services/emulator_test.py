@@ -901,6 +901,13 @@ class Emulator(unittest.TestCase):
         kept = self.sqs.get_queue_attributes(QueueUrl=queue, AttributeNames=['All'])['Attributes']
         self.assertEqual(kept['ApproximateNumberOfMessagesNotVisible'], '1')
 
+        def entry(body, depth):
+            header = {'DataType': 'String', 'StringValue': f'Lineage={depth}:0:0'}
+            return {'Id': body, 'MessageBody': body, 'MessageSystemAttributes': {'AWSTraceHeader': header}}
+
+        self.sqs.send_message_batch(QueueUrl=queue, Entries=[entry('100', 16), entry('200', 15)])
+        self.assertEqual(until(lambda: self.take(counts), 'the other message of the batch'), '200')
+
     def kill_emulator(self):
         def process():
             return self.account.call_raw('ListComponents')['components'][0]['process']

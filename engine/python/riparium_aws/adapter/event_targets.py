@@ -8,7 +8,7 @@ import uuid
 from ministack.core import responses
 
 from riparium_aws.adapter.functions import response_of
-from riparium_aws.adapter.loop_detection import add_trace_header, current_depth, invoke_unless_recursive
+from riparium_aws.adapter.loop_detection import add_trace_header, current_depth, is_recursive
 from riparium_aws.adapter.state import State
 from riparium_aws.deliveries import Attempt, MissingTarget
 from riparium_aws.json_types import Json, JsonObject
@@ -93,8 +93,12 @@ class EmulatedTargets:
             if not function or not version:
                 raise MissingTarget
 
-            invoked = {**version, 'config': {**config, 'FunctionArn': arn}}
-            result = invoke_unless_recursive(lambda_svc, invoked, payload, depth)
+            is_stopped = is_recursive(lambda_svc, version, depth)
+            result = {'error': True, 'body': {'errorMessage': 'Lambda has stopped a recursive loop.'}}
+            if not is_stopped:
+                lambda_svc._invoke_depth.set(depth)
+                invoked = {**version, 'config': {**config, 'FunctionArn': arn}}
+                result = lambda_svc._execute_function(invoked, payload)
 
         # A shutdown also kills the function. The event loop then exits before that can count as a failure.
         self.state.on_loop(lambda: None)
@@ -105,6 +109,6 @@ class EmulatedTargets:
             filter(None, (lambda_svc._event_invoke_config(function, it) for it in names)), {}
         )
 
-        is_throttled, is_recursive = bool(result.get('throttle')), bool(result.get('is_recursive'))
+        is_throttled = bool(result.get('throttle'))
         has_failed = is_throttled or bool(result.get('error'))
-        return Attempt(config, settings, response_of(result), has_failed, is_throttled, is_recursive)
+        return Attempt(config, settings, response_of(result), has_failed, is_throttled, is_stopped)

@@ -4,7 +4,9 @@ import contextvars
 
 from riparium_aws.adapter.patching import Module, Original, Response, replaces
 from riparium_aws.functions.runner import depth_of, new_trace_id
-from riparium_aws.json_types import Json, JsonObject
+from riparium_aws.json_types import JsonObject
+
+MAX_INVOCATIONS = 16
 
 # The Event.depth of what the current request or delivery causes.
 current_depth = contextvars.ContextVar('current_depth', default=0)
@@ -25,17 +27,26 @@ def add_trace_header(system_attributes: JsonObject, depth: int) -> None:
         system_attributes.setdefault('AWSTraceHeader', new_trace_id(depth))
 
 
-def depth_of_batch(event: JsonObject) -> int:
-    return max(depth_of(record['attributes'].get('AWSTraceHeader', '')) for record in event['Records'])
+def depth_of_message(message: JsonObject) -> int:
+    """A dead letter starts anew, so that another function can handle the last event of a loop."""
+    attributes = message.get('sys', {})
+    depth = depth_of(attributes.get('AWSTraceHeader', ''))
+    return 0 if depth > MAX_INVOCATIONS or 'DeadLetterQueueSourceArn' in attributes else depth
 
 
-def invoke_unless_recursive(lambda_svc: Module, version: JsonObject, payload: Json, depth: int) -> JsonObject:
-    """Returns MiniStack's result. That of a stopped loop is an error with `is_recursive`."""
+def without_loops(lambda_svc: Module, version: JsonObject, batch: list[JsonObject]) -> list[JsonObject]:
+    """Leaves out the SQS messages that would continue a loop, and those behind them in a FIFO group."""
+    allowed, blocked_groups = [], set()
+    for message in batch:
+        group = message.get('group_id')
+        if is_recursive(lambda_svc, version, depth_of_message(message) + 1):
+            blocked_groups.add(group)
+        elif not group or group not in blocked_groups:
+            allowed.append(message)
+    return allowed
+
+
+def is_recursive(lambda_svc: Module, version: JsonObject, depth: int) -> bool:
     config = version['config']
     function = lambda_svc._get_base_func_record_for_ref(config['FunctionArn'])[0] or version
-    if lambda_svc._recursive_loop_drop(config['FunctionName'], function, depth) is not None:
-        body = {'errorMessage': 'Lambda has stopped a recursive loop.'}
-        return {'error': True, 'is_recursive': True, 'body': body}
-
-    lambda_svc._invoke_depth.set(depth)
-    return lambda_svc._execute_function(version, payload)
+    return lambda_svc._recursive_loop_drop(config['FunctionName'], function, depth) is not None

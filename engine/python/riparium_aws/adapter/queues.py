@@ -10,9 +10,9 @@ from riparium_aws.adapter.functions import response_of
 from riparium_aws.adapter.loop_detection import (
     add_trace_header,
     current_depth,
-    depth_of_batch,
-    invoke_unless_recursive,
+    depth_of_message,
     track_depth,
+    without_loops,
 )
 from riparium_aws.adapter.patching import Module, Original, Response, replaces
 from riparium_aws.adapter.state import State
@@ -193,8 +193,16 @@ def delete_only_handled_messages(lambda_svc: Module, state: State) -> None:
     ) -> None:
         from ministack.services import sqs
 
-        receipts = {message['id']: message['receipt_handle'] for message in batch}
-        result = invoke_unless_recursive(lambda_svc, function, event, depth_of_batch(event) + 1)
+        allowed = without_loops(lambda_svc, function, batch)
+        receipts = {message['id']: message['receipt_handle'] for message in allowed}
+        records = [record for record in event['Records'] if record['messageId'] in receipts]
+
+        result: JsonObject = {'error': True}
+        if records:
+            # A batch mixes generations. Its highest depth would grow without a loop.
+            lambda_svc._invoke_depth.set(min(map(depth_of_message, allowed)) + 1)
+            result = lambda_svc._execute_function(function, {'Records': records})
+
         if result.get('error'):
             failed = set(receipts)
         elif 'ReportBatchItemFailures' in mapping['FunctionResponseTypes']:
