@@ -29,7 +29,16 @@ def bare_root(suite):
             )
             Path(work, 'root').mkdir()
             subprocess.run(
-                ['tar', '-xf', 'root.tar', '-C', 'root', '--no-same-owner', '--exclude=./dev/*'],
+                [
+                    'tar',
+                    '-xf',
+                    'root.tar',
+                    '-C',
+                    'root',
+                    '--no-same-owner',
+                    '--no-same-permissions',
+                    '--exclude=./dev/*',
+                ],
                 cwd=work,
                 check=True,
             )
