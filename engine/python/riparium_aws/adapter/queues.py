@@ -1,6 +1,7 @@
 """Adapts SQS and its mappings. A message stays in its queue until it is handled, so it needs no outbox."""
 
 import contextlib
+import contextvars
 import functools
 import json
 import time
@@ -69,8 +70,27 @@ def may_redrive(sqs: Module, gateway: Gateway | None, queue: JsonObject) -> bool
     return not gateway.denial(source, ['sqs:SendMessage'], arn, policy, policyName='Its RedriveAllowPolicy')
 
 
+def keep_system_attributes_of_batches(sqs: Module) -> None:
+    """MiniStack sends the entries of a batch one by one, in order, but without their AWSTraceHeader."""
+    unsent = contextvars.ContextVar[Iterator[JsonObject]]('unsent', default=iter(()))
+    send_batch = sqs._HANDLERS['SendMessageBatch']
+
+    def send_entries(request: JsonObject, url: str) -> JsonObject:
+        context = contextvars.copy_context()
+        context.run(unsent.set, iter(request.get('Entries', [])))
+        return context.run(send_batch, request, url)
+
+    @replaces(sqs, '_act_send_message')
+    def send_message(original: Original, message: JsonObject, url: str) -> JsonObject:
+        attributes = next(unsent.get(), message).get('MessageSystemAttributes')
+        return original({**message, 'MessageSystemAttributes': attributes}, url)
+
+    sqs._HANDLERS['SendMessageBatch'] = send_entries
+
+
 def install(sqs: Module, state: State, gateway: Gateway | None) -> None:
     track_depth(sqs)
+    keep_system_attributes_of_batches(sqs)
 
     @replaces(sqs, '_build_send_sys_attrs')
     def system_attributes(original: Original, now: float, given: JsonObject) -> JsonObject:
