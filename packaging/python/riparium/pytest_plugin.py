@@ -11,7 +11,7 @@ from .cluster import Cluster
 
 _OWN_CLUSTER = pytest.StashKey[Cluster]()
 _SHARED_CLUSTER = pytest.StashKey[Cluster]()
-_SHARED_OPTIONS = pytest.StashKey[dict]()
+_SHARED_OPTIONS = pytest.StashKey[dict[str, Any]]()
 
 
 def pytest_configure(config: pytest.Config) -> None:
