@@ -70,7 +70,7 @@ class ExtensionSuite {
 
                 String status = kafka.ctl("status", "-o", "json");
                 assertTrue(status.contains("\"frozen\":true") && status.contains("\"cut\":true"), status);
-                assertTrue(kafka.ctl("fault-rule", "list").contains("250"));
+                assertTrue(kafka.ctl("fault", "rule", "list").contains("250"));
             }
         }
 
