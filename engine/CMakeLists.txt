@@ -42,6 +42,7 @@ riparium_lazy_library(archive libarchive.so.13 ${ARCHIVE_INCLUDE_DIRS})
 riparium_lazy_library(curl libcurl.so.4 ${CURL_INCLUDE_DIRS})
 riparium_lazy_library(rdkafka librdkafka.so.1 ${RDKAFKA_INCLUDE_DIRS})
 riparium_lazy_library(readline libreadline.so.8 ${READLINE_INCLUDE_DIRS})
+string(REPLACE "${CMAKE_SYSROOT}/" "/" lazy_libraries "${lazy_libraries}")
 file(WRITE "${CMAKE_BINARY_DIR}/optional-libraries.txt" "${lazy_libraries}")
 
 add_library(riparium_asio INTERFACE)

@@ -12,14 +12,8 @@ jobs:
     uses: ./.github/workflows/nightly.yml
 
   package:
-    strategy:
-      matrix:
-        include:
-          # The jar is the same for all architectures.
-          - {arch: amd64, runner: ubuntu-24.04, parts: archive deb wheel images jar}
-          - {arch: arm64, runner: ubuntu-24.04-arm, parts: archive deb wheel images}
-    runs-on: ${{ matrix.runner }}
-    timeout-minutes: 180
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
     container:
       # This sets the oldest supported glibc, 2.36. The images and the test roots need mounts and namespaces.
       image: debian:12
@@ -33,11 +27,13 @@ jobs:
         run: grep -F "project(Riparium VERSION ${GITHUB_REF_NAME#v} " CMakeLists.txt
       - name: Install security updates of the libraries that are bundled
         run: apt-get update && apt-get upgrade -y
-      - run: packaging/release ${{ matrix.parts }}
+      - run: packaging/release archive deb wheel jar images arm64
+      - run: packaging/install test
       - run: RIPARIUM_RELEASE=build/artifacts tests/interop/run tests/interop/release/release_slow_test.py
+      - run: RIPARIUM_RELEASE=build/artifacts tests/interop/run tests/interop/release/arm64_slow_test.py
       - uses: actions/upload-artifact@v4
         with:
-          name: release-${{ matrix.arch }}
+          name: release
           path: build/artifacts
           compression-level: 0
 
@@ -53,15 +49,12 @@ jobs:
           persist-credentials: false
       - uses: actions/download-artifact@v4
         with:
-          pattern: release-*
-      - name: Verify and merge the checksums
-        run: |
-          for folder in release-*; do (cd "$folder" && sha256sum --check SHA256SUMS); done
-          sort -k 2 release-*/SHA256SUMS > SHA256SUMS
-          rm release-*/SHA256SUMS
+          name: release
+          path: release
+      - run: cd release && sha256sum --check SHA256SUMS
       - name: Create the draft
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
           awk -v version="${GITHUB_REF_NAME#v}" '$1 == "##" { inside = $2 == version; next } inside' packaging/CHANGELOG.md > notes.md
-          gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes-file notes.md SHA256SUMS release-*/*
+          gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes-file notes.md release/*

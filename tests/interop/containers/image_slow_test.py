@@ -1,6 +1,6 @@
 """The container images under podman: Testcontainers, volumes, listeners and attach.
 
-It builds both images, unless RIPARIUM_IMAGES names a folder that has them.
+It builds both images, unless RIPARIUM_RELEASE names a folder that has them.
 """
 
 import concurrent.futures

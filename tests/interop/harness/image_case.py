@@ -14,9 +14,13 @@ from harness.waiting import attempts
 IMAGE = 'localhost/riparium'
 
 
-def archive(name):
-    [file] = pathlib.Path(os.environ['RIPARIUM_IMAGES']).glob(f'{name}-image-*.tar')
+def artifact(pattern):
+    [file] = pathlib.Path(os.environ['RIPARIUM_RELEASE']).glob(pattern)
     return file
+
+
+def archive(name):
+    return artifact(f'{name}-image-*-{run("dpkg", "--print-architecture")}.tar')
 
 
 def inspect(container, field):
@@ -62,8 +66,8 @@ class Case(unittest.TestCase):
         self.assertEqual(read(servers, 'orders', *options), ['hello'])
 
 
-def main(download, *build_options):
-    """Calls `download`, builds the images unless RIPARIUM_IMAGES names their folder, and runs the tests in
+def main(download, *build_options, builder=(ROOT / 'packaging/image/build', BIN)):
+    """Calls `download`, builds the images unless RIPARIUM_RELEASE names their folder, and runs the tests in
     new namespaces.
     """
     if containers.is_isolated():
@@ -75,12 +79,12 @@ def main(download, *build_options):
         registries.skip_or_fail('a container engine needs root, and the permission to create namespaces')
 
     try:
-        registries.run(ROOT / 'packaging/install', 'containers', 'image')
+        registries.run(ROOT / 'packaging/install', 'containers', 'image', 'full-image')
         download()
     except registries.Unreachable as error:
         registries.skip_or_fail(error)
 
     with Folder() as images:
-        if os.environ.setdefault('RIPARIUM_IMAGES', images) == images:
-            subprocess.run([ROOT / 'packaging/image/build', BIN, images, *build_options], check=True)
+        if os.environ.setdefault('RIPARIUM_RELEASE', images) == images:
+            subprocess.run([*builder, images, *build_options], check=True)
         sys.exit(containers.rerun_isolated())

@@ -61,7 +61,14 @@ def setUpModule():
             'wheel',
         )
     UNPACKED.mkdir()
-    run('tar', '-xf', artifact('riparium-*-linux-*.tar.xz'), '-C', UNPACKED, '--strip-components=1')
+    run(
+        'tar',
+        '-xf',
+        artifact(f'riparium-*-linux-{platform.machine()}.tar.xz'),
+        '-C',
+        UNPACKED,
+        '--strip-components=1',
+    )
 
 
 class Debian13(unittest.TestCase):
