@@ -15,7 +15,7 @@
 namespace api {
 
 struct StalledGroup {
-    /// The last one that applies to any partition is the group's.
+    /// The last one that applies to any partition is the group's, but `stalled` outranks `out_of_range`.
     enum class State {
         unknown,   ///< It does not advance, but its next record cannot be read.
         abandoned, ///< Like `stopped`, and the record has waited for a day.
