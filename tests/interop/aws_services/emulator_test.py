@@ -875,38 +875,75 @@ class Emulator(unittest.TestCase):
         self.assertIn('again', until(lambda: self.take(queue), 'the 17th event'))
         self.assertEqual(s3.list_objects_v2(Bucket='looping')['KeyCount'], 8)
 
-    def test_a_loop_through_a_queue_stops_and_keeps_its_last_message(self):
-        functions, counts = self.client('lambda'), self.queue('counts')
-        attributes = {'VisibilityTimeout': '600'}
-        queue = self.sqs.create_queue(QueueName='resending', Attributes=attributes)['QueueUrl']
+    def start_queue_loop(self, name, **mapping_options):
+        """Maps a queue to a function that sends it the next number. Returns that queue, a queue of the
+        numbers that the function has received, and the mapping's UUID.
+        """
+        functions, counts = self.client('lambda'), self.queue(f'{name}-counts')
+        queue = self.sqs.create_queue(QueueName=name, Attributes={'VisibilityTimeout': '600'})['QueueUrl']
         function = self.function_with_role(
-            'resending',
+            name,
             f"""
             import boto3
             sqs, count = boto3.client('sqs'), int(event['Records'][0]['body'])
             sqs.send_message(QueueUrl='{counts}', MessageBody=str(count))
             sqs.send_message(QueueUrl='{queue}', MessageBody=str(count + 1))""",
         )
-        self.allow_role('resending', '*', '*')
-        source = arn_of('sqs', 'resending')
-        mapping = functions.create_event_source_mapping(FunctionName=function, EventSourceArn=source)['UUID']
+        self.allow_role(name, '*', '*')
+
+        mapping = functions.create_event_source_mapping(
+            FunctionName=function, EventSourceArn=arn_of('sqs', name), **mapping_options
+        )['UUID']
         self.addCleanup(functions.delete_event_source_mapping, UUID=mapping)
+        return queue, counts, mapping
 
-        self.sqs.send_message(QueueUrl=queue, MessageBody='1')
-        until_equal(
-            lambda: functions.get_event_source_mapping(UUID=mapping)['LastProcessingResult'], 'FAILED'
-        )
-
-        self.assertCountEqual(map(int, iter(lambda: self.take(counts), None)), range(1, 17))
-        kept = self.sqs.get_queue_attributes(QueueUrl=queue, AttributeNames=['All'])['Attributes']
-        self.assertEqual(kept['ApproximateNumberOfMessagesNotVisible'], '1')
-
+    def send_at_depths(self, queue, depths_by_body):
         def entry(body, depth):
             header = {'DataType': 'String', 'StringValue': f'Lineage={depth}:0:0'}
             return {'Id': body, 'MessageBody': body, 'MessageSystemAttributes': {'AWSTraceHeader': header}}
 
-        self.sqs.send_message_batch(QueueUrl=queue, Entries=[entry('100', 16), entry('200', 15)])
+        self.sqs.send_message_batch(QueueUrl=queue, Entries=[entry(*it) for it in depths_by_body.items()])
+
+    def counts_until_stopped(self, counts, mapping):
+        functions = self.client('lambda')
+        until_equal(
+            lambda: functions.get_event_source_mapping(UUID=mapping)['LastProcessingResult'], 'FAILED'
+        )
+        return sorted(map(int, iter(lambda: self.take(counts), None)))
+
+    def test_a_loop_through_a_queue_stops_and_keeps_its_last_message(self):
+        queue, counts, mapping = self.start_queue_loop('resending')
+
+        self.sqs.send_message(QueueUrl=queue, MessageBody='1')
+        self.assertEqual(self.counts_until_stopped(counts, mapping), list(range(1, 17)))
+        kept = self.sqs.get_queue_attributes(QueueUrl=queue, AttributeNames=['All'])['Attributes']
+        self.assertEqual(kept['ApproximateNumberOfMessagesNotVisible'], '1')
+
+        self.send_at_depths(queue, {'100': 16, '200': 15})
         self.assertEqual(until(lambda: self.take(counts), 'the other message of the batch'), '200')
+
+    def test_a_loop_of_dead_letters_stops_too(self):
+        queue, counts, mapping = self.start_queue_loop('retrying')
+
+        self.send_at_depths(queue, {'31': 30})
+        self.assertEqual(self.counts_until_stopped(counts, mapping), [31, 32])
+
+    def test_a_filtered_message_does_not_prolong_a_loop(self):
+        pattern = json.dumps({'attributes': {'AWSTraceHeader': [{'anything-but': ['Lineage=0:0:0']}]}})
+        queue, counts, mapping = self.start_queue_loop(
+            'filtering', FilterCriteria={'Filters': [{'Pattern': pattern}]}
+        )
+
+        self.send_at_depths(queue, {'16': 15, '100': 0})
+        self.assertEqual(self.counts_until_stopped(counts, mapping), [16])
+
+    def test_the_stopped_messages_of_a_loop_do_not_hold_back_later_ones(self):
+        queue, counts, _ = self.start_queue_loop('crowded', BatchSize=1)
+        self.sqs.set_queue_attributes(QueueUrl=queue, Attributes={'VisibilityTimeout': '5'})
+
+        self.send_at_depths(queue, {str(number): 16 for number in range(10)})
+        self.send_at_depths(queue, {'100': 15})
+        self.assertEqual(until(lambda: self.take(counts), 'the message behind the stopped ones'), '100')
 
     def kill_emulator(self):
         def process():

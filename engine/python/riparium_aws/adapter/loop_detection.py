@@ -3,6 +3,7 @@
 import contextvars
 
 from riparium_aws.adapter.patching import Module, Original, Response, replaces
+from riparium_aws.deliveries import MAX_DEPTH
 from riparium_aws.functions.runner import depth_of, new_trace_id
 from riparium_aws.json_types import JsonObject
 
@@ -28,10 +29,16 @@ def add_trace_header(system_attributes: JsonObject, depth: int) -> None:
 
 
 def depth_of_message(message: JsonObject) -> int:
-    """A dead letter starts anew, so that another function can handle the last event of a loop."""
-    attributes = message.get('sys', {})
-    depth = depth_of(attributes.get('AWSTraceHeader', ''))
-    return 0 if depth > MAX_INVOCATIONS or 'DeadLetterQueueSourceArn' in attributes else depth
+    return depth_of(message.get('sys', {}).get('AWSTraceHeader', ''))
+
+
+def continues_loop(lambda_svc: Module, version: JsonObject, message: JsonObject) -> bool:
+    """A dead letter has a higher limit, so that another function can handle the last event of a loop."""
+    depth = depth_of_message(message)
+    is_dead_letter = depth > MAX_INVOCATIONS or 'DeadLetterQueueSourceArn' in message.get('sys', {})
+    if is_dead_letter and depth < MAX_DEPTH:
+        return False
+    return is_recursive(lambda_svc, version, depth + 1)
 
 
 def without_loops(lambda_svc: Module, version: JsonObject, batch: list[JsonObject]) -> list[JsonObject]:
@@ -39,7 +46,7 @@ def without_loops(lambda_svc: Module, version: JsonObject, batch: list[JsonObjec
     allowed, blocked_groups = [], set()
     for message in batch:
         group = message.get('group_id')
-        if is_recursive(lambda_svc, version, depth_of_message(message) + 1):
+        if continues_loop(lambda_svc, version, message):
             blocked_groups.add(group)
         elif not group or group not in blocked_groups:
             allowed.append(message)

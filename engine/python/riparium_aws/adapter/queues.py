@@ -215,12 +215,13 @@ def delete_only_handled_messages(lambda_svc: Module, state: State) -> None:
 
         allowed = without_loops(lambda_svc, function, batch)
         receipts = {message['id']: message['receipt_handle'] for message in allowed}
+        depths = {message['id']: depth_of_message(message) for message in allowed}
         records = [record for record in event['Records'] if record['messageId'] in receipts]
 
         result: JsonObject = {'error': True}
         if records:
             # A batch mixes generations. Its highest depth would grow without a loop.
-            lambda_svc._invoke_depth.set(min(map(depth_of_message, allowed)) + 1)
+            lambda_svc._invoke_depth.set(min(depths[record['messageId']] for record in records) + 1)
             result = lambda_svc._execute_function(function, {'Records': records})
 
         if result.get('error'):
@@ -233,7 +234,11 @@ def delete_only_handled_messages(lambda_svc: Module, state: State) -> None:
         handled = {receipts[name] for name in receipts.keys() - failed}
         if not handled:
             mapping['LastProcessingResult'] = 'FAILED'
-            lambda_svc._esm_backoff_until[mapping['UUID']] = time.time() + lambda_svc._ESM_BACKOFF_SECONDS
+
+            # A pause after stopped messages would let them become visible again before later ones are read.
+            now = time.time()
+            if records or any(message['visible_at'] <= now for message in batch):
+                lambda_svc._esm_backoff_until[mapping['UUID']] = now + lambda_svc._ESM_BACKOFF_SECONDS
             return
 
         state.on_loop(sqs._delete_messages_for_esm, url, handled)
