@@ -12,6 +12,8 @@
 
 #include <QDateTime>
 
+#include <ranges>
+
 namespace ui {
 
 using namespace Qt::StringLiterals;

@@ -5,6 +5,7 @@
 #include "features/scenarios/audit/comparison/violation_sampler.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 #include <unordered_map>
 
