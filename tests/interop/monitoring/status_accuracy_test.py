@@ -231,7 +231,9 @@ class StatusAccuracy(unittest.TestCase):
 
             fault_harness.run_ctl(self, self.folder, 'fault', 'heal')
             load.finish()
-            await_settled(self.folder)
+
+            # await_settled() needs a healthy cluster, and a loss stays a problem until it is dismissed.
+            self.await_status(lambda rows: rows['partitions']['healthy'] == rows['partitions']['total'])
 
             missing = {
                 partition: len(set(offsets) - set(fault_harness.numbers(running, 'orders', partition)))
