@@ -1230,6 +1230,10 @@ class Emulator(unittest.TestCase):
         vpc = id_of('Vpc', ec2.create_vpc(CidrBlock='10.0.0.0/16'))
         subnet = id_of('Subnet', ec2.create_subnet(**vpc, CidrBlock='10.0.0.0/24'))
         self.assertIn('conflicts', expect_error(ec2.create_subnet, **vpc, CidrBlock='10.0.0.128/25')[2])
+        for block in '10.1.0.0/24', '10.0.0.0/15', '10.0.9.0/29':
+            self.assertEqual(
+                expect_error(ec2.create_subnet, **vpc, CidrBlock=block)[1], 'InvalidSubnet.Range'
+            )
         ec2.modify_vpc_attribute(**vpc, EnableDnsHostnames={'Value': True})
         ec2.modify_subnet_attribute(**subnet, MapPublicIpOnLaunch={'Value': True})
 

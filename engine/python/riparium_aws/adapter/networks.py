@@ -112,28 +112,37 @@ def filter_by_members(ec2: Module) -> None:
         return original(resource, others)
 
 
-def refuse_overlapping_subnets(ec2: Module) -> None:
+def refuse_invalid_subnets(ec2: Module) -> None:
+    """A subnet is a /16 to /28 within its VPC's range, and overlaps no other subnet."""
     create = ec2._ACTION_MAP['CreateSubnet']
 
-    def create_if_free(query: JsonObject) -> Response:
+    def create_if_valid(query: JsonObject) -> Response:
         block = ec2._p(query, 'CidrBlock')
         try:
-            wanted = block and ipaddress.ip_network(block, strict=False)
+            wanted = ipaddress.IPv4Network(block, strict=False)
         except ValueError:
-            return ec2._error('InvalidParameterValue', f'{block} is not a CIDR block.', 400)
+            return ec2._error('InvalidParameterValue', f"'{block}' is not an IPv4 CIDR block.", 400)
 
-        taken = [it['CidrBlock'] for it in ec2._subnets.values() if it['VpcId'] == ec2._p(query, 'VpcId')]
-        if wanted and any(wanted.overlaps(ipaddress.ip_network(it, strict=False)) for it in taken):
+        # MiniStack does not know the gateway's default VPC, which takes any range.
+        vpc = ec2._p(query, 'VpcId')
+        whole = ipaddress.IPv4Network(ec2._vpcs.get(vpc, {}).get('CidrBlock', '0.0.0.0/0'), strict=False)
+        if not (16 <= wanted.prefixlen <= 28 and wanted.subnet_of(whole)):
+            return ec2._error(
+                'InvalidSubnet.Range', f"The CIDR '{block}' is invalid. Use a /16 to /28 within {whole}.", 400
+            )
+
+        taken = [it['CidrBlock'] for it in ec2._subnets.values() if it['VpcId'] == vpc]
+        if any(wanted.overlaps(ipaddress.ip_network(it, strict=False)) for it in taken):
             return ec2._error(
                 'InvalidSubnet.Conflict', f"The CIDR '{block}' conflicts with another subnet", 400
             )
         return create(query)
 
-    ec2._ACTION_MAP['CreateSubnet'] = create_if_free
+    ec2._ACTION_MAP['CreateSubnet'] = create_if_valid
 
 
 def install(ec2: Module) -> None:
-    refuse_overlapping_subnets(ec2)
+    refuse_invalid_subnets(ec2)
     associate_network_acls(ec2)
     add_nat_addresses(ec2)
     filter_by_members(ec2)
