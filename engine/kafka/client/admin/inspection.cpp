@@ -60,7 +60,8 @@ describe_eligible_leaders(const ClusterClient& cluster, std::string topic) {
         }
         if (!page->next_cursor || found.size() == before) co_return found;
 
-        request.cursor.emplace().topic_name = topic;
+        request.cursor = wire::DescribeTopicPartitionsRequest::Cursor();
+        request.cursor->topic_name = topic;
         request.cursor->partition_index = page->next_cursor->partition_index;
     }
 }
