@@ -1,10 +1,12 @@
 #include "kafka/client/cluster_client.h"
 
 #include "base/hash.h"
+#include "kafka/client/admin/users.h"
 #include "kafka/records/reader.h"
 #include "kafka/wire/messages/admin/configs.h"
 #include "kafka/wire/messages/admin/records_admin.h"
 #include "kafka/wire/messages/admin/topics.h"
+#include "kafka/wire/messages/sasl.h"
 #include "support/scripted_cluster.h"
 #include "support/test_program.h"
 
@@ -283,6 +285,27 @@ private slots:
         script_create_topics(*scripted.brokers[0],
                              {ErrorCode::request_timed_out, ErrorCode::topic_already_exists}, "");
         QVERIFY(client.run(client.cluster.create_topic(topic)));
+    }
+
+    void a_stored_password_is_not_reported_as_failed_when_the_broker_then_restarts() {
+        test_support::ScriptedBroker broker;
+        bool restarts = false;
+
+        broker.on(wire::AlterUserScramCredentialsRequest::api, [&](Call call) {
+            wire::AlterUserScramCredentialsResponse response;
+            response.results.emplace_back().user = "carol";
+            restarts = true;
+            call.answer(response);
+        });
+        broker.on(wire::MetadataRequest::api, [&](Call call) {
+            if (std::exchange(restarts, false)) return call.exchange.close_connection("restarting");
+            call.answer(wire::MetadataResponse());
+        });
+
+        Client client({broker.endpoint()});
+        const auto done = client.run(
+            client::set_password(client.cluster, "carol", "secret", security::ScramMechanism::sha512, 4096));
+        QCOMPARE(code_of(done), ErrorCode::none);
     }
 
     void the_default_value_is_converted_to_the_unit_of_the_topic_config() {

@@ -114,7 +114,7 @@ Awaitable<base::Result<>> set_password(const ClusterClient& cluster, std::string
     if (!done) co_return done.error();
 
     const std::vector<std::string> no_topics;
-    const auto refreshed = co_await state->refresh_metadata(no_topics);
+    const auto refreshed = co_await state->metadata(no_topics);
     if (!refreshed) co_return refreshed.error();
 
     for (const Node& node : refreshed->nodes) {
