@@ -928,14 +928,29 @@ class Emulator(unittest.TestCase):
         self.send_at_depths(queue, {'31': 30})
         self.assertEqual(self.counts_until_stopped(counts, mapping), [31, 32])
 
-    def test_a_filtered_message_does_not_prolong_a_loop(self):
+    def start_loop_that_filters_depth_zero(self, name):
         pattern = json.dumps({'attributes': {'AWSTraceHeader': [{'anything-but': ['Lineage=0:0:0']}]}})
-        queue, counts, mapping = self.start_queue_loop(
-            'filtering', FilterCriteria={'Filters': [{'Pattern': pattern}]}
-        )
+        return self.start_queue_loop(name, FilterCriteria={'Filters': [{'Pattern': pattern}]})
+
+    def test_a_filtered_message_does_not_prolong_a_loop(self):
+        queue, counts, mapping = self.start_loop_that_filters_depth_zero('filtering')
 
         self.send_at_depths(queue, {'16': 15, '100': 0})
         self.assertEqual(self.counts_until_stopped(counts, mapping), [16])
+
+    def test_a_filtered_message_is_deleted_alone_and_beside_one_that_fails(self):
+        queue, counts, mapping = self.start_loop_that_filters_depth_zero('discarding')
+
+        def kept():
+            found = self.sqs.get_queue_attributes(QueueUrl=queue, AttributeNames=['All'])['Attributes']
+            return found['ApproximateNumberOfMessages'], found['ApproximateNumberOfMessagesNotVisible']
+
+        self.send_at_depths(queue, {'100': 0})
+        until_equal(kept, ('0', '0'))
+
+        self.send_at_depths(queue, {'no-number': 1, '200': 0})
+        self.assertEqual(self.counts_until_stopped(counts, mapping), [])
+        self.assertEqual(kept(), ('0', '1'))
 
     def test_the_stopped_messages_of_a_loop_do_not_hold_back_later_ones(self):
         queue, counts, _ = self.start_queue_loop('crowded', BatchSize=1)

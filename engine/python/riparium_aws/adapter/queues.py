@@ -201,6 +201,17 @@ def guard_mappings(lambda_svc: Module, gateway: Gateway | None) -> None:
 def delete_only_handled_messages(lambda_svc: Module, state: State) -> None:
     """MiniStack deletes a whole batch if it cannot read the function's report of failures."""
 
+    # MiniStack's poller removes filtered messages on its own thread, which can drop another message.
+    apply_filters = lambda_svc._apply_filter_criteria
+    lambda_svc._apply_filter_criteria = lambda records, _mapping: records
+
+    def delete(url: str, receipts: set[str]) -> None:
+        from ministack.services import sqs
+
+        state.on_loop(sqs._delete_messages_for_esm, url, receipts)
+        with contextlib.suppress(OSError):  # At worst, the messages are handled again.
+            state.on_loop(state.save, 'sqs')
+
     @replaces(lambda_svc, '_run_sqs_batch')
     def run_batch(
         _: Original,
@@ -211,17 +222,22 @@ def delete_only_handled_messages(lambda_svc: Module, state: State) -> None:
         url: str,
         _name: str,
     ) -> None:
-        from ministack.services import sqs
+        matching = {record['messageId'] for record in apply_filters(event['Records'], mapping)}
+        if filtered := {message['receipt_handle'] for message in batch if message['id'] not in matching}:
+            delete(url, filtered)
+
+        batch = [message for message in batch if message['id'] in matching]
+        if not batch:
+            return
 
         allowed = without_loops(lambda_svc, function, batch)
         receipts = {message['id']: message['receipt_handle'] for message in allowed}
-        depths = {message['id']: depth_of_message(message) for message in allowed}
         records = [record for record in event['Records'] if record['messageId'] in receipts]
 
         result: JsonObject = {'error': True}
         if records:
             # A batch mixes generations. Its highest depth would grow without a loop.
-            lambda_svc._invoke_depth.set(min(depths[record['messageId']] for record in records) + 1)
+            lambda_svc._invoke_depth.set(min(map(depth_of_message, allowed)) + 1)
             result = lambda_svc._execute_function(function, {'Records': records})
 
         if result.get('error'):
@@ -241,7 +257,5 @@ def delete_only_handled_messages(lambda_svc: Module, state: State) -> None:
                 lambda_svc._esm_backoff_until[mapping['UUID']] = now + lambda_svc._ESM_BACKOFF_SECONDS
             return
 
-        state.on_loop(sqs._delete_messages_for_esm, url, handled)
+        delete(url, handled)
         mapping['LastProcessingResult'] = f'OK - {len(handled)} of {len(batch)} records'
-        with contextlib.suppress(OSError):  # At worst, the messages are handled again.
-            state.on_loop(state.save, 'sqs')
