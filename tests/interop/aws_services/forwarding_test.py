@@ -26,7 +26,7 @@ from harness.forwarding import cluster_in, send
 from harness.impostors import MADE_UP_KEYS, OTHER_UID, RELAY
 from harness.raw_client import ctl_output
 from harness.root import needs_root
-from harness.server import CTL, Folder
+from harness.server import CTL, IS_SANITIZED, Folder
 from harness.waiting import until
 
 SUBNET_AZS = {'subnet-east': 'use1-az4', 'subnet-west': 'use1-az2', 'subnet-west2': 'use1-az2'}
@@ -199,9 +199,7 @@ class Forwarding(unittest.TestCase):
         download = self.s3.get_object(Bucket='data', Key='large')['Body']
         self.kafka.list_clusters()  # The gateway serves others while nobody reads the download.
         self.assertTrue(download.read() == body)
-        if (
-            b'libasan' not in pathlib.Path(f'/proc/{self.account.pid}/maps').read_bytes()
-        ):  # It keeps freed memory.
+        if not IS_SANITIZED:  # A sanitizer keeps freed memory.
             self.assertLess(peak_kb() - before, 20_000)
 
     def test_a_wrong_signature_or_body_is_not_forwarded(self):

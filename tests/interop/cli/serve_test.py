@@ -48,13 +48,13 @@ class Serve(unittest.TestCase):
             self.assertIn(f'{with_signal.name}: stopping the cluster', running.stderr())
 
     def test_a_crash_is_reported_on_stderr(self):
-        running = Server('--preset', 'single', '--data-dir', self.folder).start()
-        code = running.stop(signal.SIGSEGV)
-        if 'AddressSanitizer' in running.stderr():
-            self.assertIn('SEGV', running.stderr())  # The sanitizer handles the signal.
-        else:
-            self.assertEqual(code, -signal.SIGSEGV)
-            self.assertIn('ripariumctl: died of SIGSEGV', running.stderr())
+        environment = dict(os.environ)
+        for name in 'ASAN_OPTIONS', 'TSAN_OPTIONS':  # A sanitizer would handle the signal itself.
+            environment[name] = environment.get(name, '') + ':handle_segv=0'
+
+        running = Server('--preset', 'single', '--data-dir', self.folder, environment=environment).start()
+        self.assertEqual(running.stop(signal.SIGSEGV), -signal.SIGSEGV)
+        self.assertIn('ripariumctl: died of SIGSEGV', running.stderr())
         self.assertEqual(Server('--preset', 'single', '--data-dir', self.folder).start().stop(), 0)
 
     def test_a_temporary_data_dir_is_removed_on_a_clean_end(self):

@@ -5,9 +5,10 @@ import signal
 import subprocess
 import unittest
 
-from harness.server import CTL, Folder, Server
+from harness.server import CTL, IS_SANITIZED, Folder, Server
 
-DEADLINE_SECONDS = 15  # Ten, and some more for a busy machine.
+# Ten seconds, or fifty with a sanitizer (platform/linux/shutdown.cpp), and some more for a busy machine.
+DEADLINE_SECONDS = 55 if IS_SANITIZED else 15
 
 
 class Shutdown(unittest.TestCase):

@@ -21,6 +21,7 @@ import unittest
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 BIN = pathlib.Path(os.environ.get('RIPARIUM_BIN', ROOT / 'build/quick/bin'))
 CTL = str(BIN / 'ripariumctl')
+IS_SANITIZED = 'RIPARIUM_SANITIZED' in os.environ  # tests/sanitized sets it.
 READY_SECONDS = 60
 RLIMIT_LOCKS, HELPER_MARKS = 10, {'connect': 101, 'sql': 102, 'function': 103}
 USERS_CACHE_HOME = os.environ.get('XDG_CACHE_HOME')
