@@ -71,10 +71,17 @@ base::Result<api::Context> named_or_current_context(const Invocation& call) {
 
 int context_list(const Invocation& call) {
     const contexts::ContextStore store;
-    const auto saved = store.list();
+    std::vector<std::string> damaged;
+    const auto saved = store.list(&damaged);
     if (!saved) return report_failure(saved.error().detail);
     const auto current = store.current();
     if (!current) return report_failure(current.error().detail);
+
+    for (const std::string& name : damaged) {
+        if (const auto context = store.load(name); !context) {
+            report_done("Warning: " + context.error().detail);
+        }
+    }
 
     boost::json::array all;
     Table table{"CURRENT", "NAME", "BOOTSTRAP SERVERS", "SECURITY", "ACCESS"};

@@ -213,10 +213,13 @@ int context_add(const Invocation& call) {
     const std::string& name = call.arguments[0];
     if (name == local_cluster_name)
         return usage_error("The name local is reserved for your local clusters. Choose another name.");
-    if (find_context(name) || is_damaged_context(name)) {
+
+    const auto existing = find_context(name);
+    if (existing) {
         return report_failure(fmt::format(
             "The context {0} already exists. Change it with 'ripariumctl context set {0}'.", name));
     }
+    if (is_damaged_context(name)) return report_failure(existing.error().detail);
 
     const auto msk_cluster = call.value("--msk-cluster");
     for (const std::string_view option : {"--profile", "--region", "--listener"}) {
