@@ -13,9 +13,9 @@
 
 namespace {
 
-/// Heap bytes requested since the last reset. This test is single-threaded.
-std::size_t allocated = 0;
-std::size_t allocations = 0;
+/// What this thread has requested since the last reset. Qt Test runs a watchdog thread, which also allocates.
+thread_local std::size_t allocated = 0;
+thread_local std::size_t allocations = 0;
 
 } // namespace
 
