@@ -5,6 +5,7 @@
 
 #include <atomic>
 #include <csignal>
+#include <cstdlib>
 #include <future>
 #include <mutex>
 #include <poll.h>
@@ -67,7 +68,7 @@ void report_unfinished_steps() {
     }
 
     report_unfinished_steps();
-    ::_exit(1);
+    std::_Exit(1); // ThreadSanitizer's _exit() flushes the standard error, which may be what hangs.
 }
 
 } // namespace
