@@ -96,6 +96,7 @@ class Terminal:
             'PATH': f'{tools}:{BIN}:{os.environ["PATH"]}',
             'HOME': str(root),
             'LANG': 'C.UTF-8',
+            **{name: value for name, value in os.environ.items() if name.endswith('SAN_OPTIONS')},
         }
 
     def start(self, code, **variables):
