@@ -2,7 +2,7 @@
 they are fixed.
 
 Each file in pairs/ is an application whose argument is `buggy` or `fixed`. It starts with comments of the
-form `KEY: VALUE`:
+form `KEY: VALUE`. A comment that is indented continues the value, after a space.
 
     bug, source, shape  What is wrong, where it was reported, and the kind of application.
     scenario            The scenario that should find the bug. If it passes, `all` must find it.
@@ -43,7 +43,8 @@ apache_kafka.OPTIONAL_ARTIFACTS[SPRING_BOOT] = [
 
 def read_header(source):
     header = {'command': 'exec $APP $VARIANT'}
-    for line in source.read_text().splitlines():
+    text = re.sub(r'\n(?:#|//) {3}', ' ', source.read_text())
+    for line in text.splitlines():
         field = re.fullmatch(r'(?:#|//) (\w+): (.+)', line)
         if not field:
             break

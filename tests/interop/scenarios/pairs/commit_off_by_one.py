@@ -1,8 +1,10 @@
 # bug: It commits the offset of the last record instead of the next one. The lag never reaches 0, and each
-# restart repeats records. source: confluentinc/confluent-kafka-dotnet#1380, haskell-works/hw-kafka-client#49
-# shape: confluent-kafka, routes each order to one of two topics scenario: rolling-deployment options:
-# --input-topic orders --output-topic small-orders --output-topic large-orders --rate 20 advice: (?i)\+
-# ?1|plus (one|1)|offset of the next|next (offset|record's offset)
+#   restart repeats records.
+# source: confluentinc/confluent-kafka-dotnet#1380, haskell-works/hw-kafka-client#49
+# shape: confluent-kafka, routes each order to one of two topics
+# scenario: rolling-deployment
+# options: --input-topic orders --output-topic small-orders --output-topic large-orders --rate 20
+# advice: (?i)\+ ?1|plus (one|1)|offset of the next|next (offset|record's offset)
 import json
 import os
 import signal

@@ -1,9 +1,11 @@
 # bug: The service responds with 202 as soon as send() has queued the record, so accepted orders are lost when
-# the process ends. source: RedHatInsights/insights-host-inventory#403,
-# confluentinc/confluent-kafka-python#104 shape: kafka-python, an HTTP service that produces scenario:
-# app-crash options: --list-inputs 'touch accepted.txt; cat accepted.txt' --output-topic orders command: $APP
-# requests >> accepted.txt & exec $APP $VARIANT advice: (?i)wait
-# for[^.]*(acknowledg|send|result|delivery)|only after[^.]*acknowledg|flush
+#   the process ends.
+# source: RedHatInsights/insights-host-inventory#403, confluentinc/confluent-kafka-python#104
+# shape: kafka-python, an HTTP service that produces
+# scenario: app-crash
+# options: --list-inputs 'touch accepted.txt; cat accepted.txt' --output-topic orders
+# command: $APP requests >> accepted.txt & exec $APP $VARIANT
+# advice: (?i)wait for[^.]*(acknowledg|send|result|delivery)|only after[^.]*acknowledg|flush
 import contextlib
 import http.client
 import http.server

@@ -4,7 +4,7 @@
 # scenario: app-crash
 # options: --input-topic orders --rate 20 --list-outputs "$APP list" --delivery exactly-once
 # advice: (?i)upsert|(unique|primary) (key|index|constraint)|deduplicat|(write|insert)s? idempotent|same
-# database transaction
+#   database transaction
 import json
 import os
 import signal

@@ -1,8 +1,11 @@
 # bug: The outputs are in a transaction, but the consumer commits its offsets afterwards. A crash in between
-# repeats the batch. source: apache/camel#26557 (CAMEL-24781) shape: confluent-kafka, topic to topic with
-# transactions scenario: app-crash options: --input-topic orders --output-topic payments --rate 20 --delivery
-# exactly-once --restart advice: (?i)send_?offsets_?to_?transaction|offsets[^.]* (in|inside|to|within)
-# (the|that|its) (same )?transaction
+#   repeats the batch.
+# source: apache/camel#26557 (CAMEL-24781)
+# shape: confluent-kafka, topic to topic with transactions
+# scenario: app-crash
+# options: --input-topic orders --output-topic payments --rate 20 --delivery exactly-once --restart
+# advice: (?i)send_?offsets_?to_?transaction|offsets[^.]* (in|inside|to|within) (the|that|its) (same
+#   )?transaction
 import contextlib
 import json
 import os

@@ -1,7 +1,10 @@
 // bug: Each start makes up a group ID and so begins at the end. Orders that arrive during a restart are
-// skipped. source: odpi/egeria#279, IBMStreams/streamsx.kafka#123 shape: Spring Boot with a batch listener,
-// topic to topic scenario: app-crash options: --input-topic orders --output-topic receipts --rate 20 advice:
-// (?i)group[. -]?id|(same|new|another) (consumer )?group
+//   skipped.
+// source: odpi/egeria#279, IBMStreams/streamsx.kafka#123
+// shape: Spring Boot with a batch listener, topic to topic
+// scenario: app-crash
+// options: --input-topic orders --output-topic receipts --rate 20
+// advice: (?i)group[. -]?id|(same|new|another) (consumer )?group
 package corpus;
 
 import com.fasterxml.jackson.core.JsonProcessingException;

@@ -3,7 +3,8 @@
 // shape: Kafka Streams, a count for each key
 // scenario: app-crash
 // options: --input-topic orders --output-topic order-counts --rate 20 --count-field value --delivery
-// exactly-once advice: processing\.guarantee|exactly_once_v2
+//   exactly-once
+// advice: processing\.guarantee|exactly_once_v2
 package corpus;
 
 import ch.qos.logback.classic.Level;
