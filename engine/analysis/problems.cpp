@@ -7,6 +7,7 @@
 #include "api/rows/internal.h"
 
 #include <algorithm>
+#include <fmt/format.h>
 #include <functional>
 #include <set>
 #include <tuple>
@@ -431,6 +432,16 @@ Severity client_severity(const ClientHealth& health) {
 }
 
 /// Lists the worst clients, and among equals those that have been unhealthy for longest.
+/// Leaves out what differs between two runs of an application, such as times and brokers.
+std::string failure_key(const ClientHealth& health) {
+    std::string key = fmt::format("{} {}", static_cast<int>(health.cause), health.topic);
+    if (const auto& denial = health.denial) {
+        key += fmt::format(" {} {} {}", static_cast<int>(denial->cause), denial->principal,
+                           denial->resource ? denial->resource->name : "");
+    }
+    return key;
+}
+
 void add_client_problems(std::span<const Client> clients, std::span<const StalledGroup> groups,
                          std::vector<Problem>& problems) {
     std::vector<const Client*> candidates;
@@ -441,16 +452,19 @@ void add_client_problems(std::span<const Client> clients, std::span<const Stalle
                           -it->health.since_ms);
     });
 
-    // The lag of a group is one problem, and so is an application that fails at every start.
-    std::set<std::string_view> listed_groups, listed_ids;
+    // The lag of a group is one problem, and so is an application that fails alike at every start. Its ID
+    // alone does not tell, because many applications keep their library's default.
+    std::set<std::string_view> listed_groups;
+    std::set<std::pair<std::string_view, std::string>> listed_failures;
     for (const StalledGroup& group : groups) listed_groups.insert(group.id);
 
     std::vector<const Client*> unhealthy;
     for (const Client* client : candidates) {
         const ClientHealth& health = client->health;
-        const bool is_new = health.group.empty()
-                                ? listed_ids.insert(client->name.id).second || !health.has_exited
-                                : listed_groups.insert(health.group).second;
+        const bool is_new =
+            health.group.empty()
+                ? listed_failures.emplace(client->name.id, failure_key(health)).second || !health.has_exited
+                : listed_groups.insert(health.group).second;
         if (is_new) unhealthy.push_back(client);
     }
 

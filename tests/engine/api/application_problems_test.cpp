@@ -53,6 +53,14 @@ private slots:
         QCOMPARE(problem_count({running, running}), 2U);
     }
 
+    void exited_clients_with_one_id_are_listed_for_each_cause() {
+        Client wrong_password = shop(ClientState::failing, true), forbidden = wrong_password;
+        wrong_password.health.denial = AccessRefused{.principal = "User:alice"};
+        forbidden.health.denial =
+            AccessRefused{.principal = "User:alice", .resource = ResourcePattern{.name = "orders"}};
+        QCOMPARE(problem_count({wrong_password, forbidden, forbidden}), 2U);
+    }
+
     void the_lag_of_a_group_is_listed_once() {
         const Client first = lagging_member("first", "billing"), second = lagging_member("second", "billing");
         QCOMPARE(problem_count({first, second}), 1U);
