@@ -180,6 +180,14 @@ private slots:
         QCOMPARE(f.card(1)->density(), ui::CardDensity::rich);
     }
 
+    void a_commit_beyond_the_log_is_not_drawn_at_its_end() {
+        CanvasFixture f(3);
+        f.session().feed().put(
+            api::GroupRow{.id = "billing", .members = 1, .offsets = {{"orders", 0, 90'000}}});
+        f.reportFollower(903, 100);
+        QVERIFY(!f.logOn(1).value().committed);
+    }
+
     void a_log_shows_its_lag_its_tail_and_the_commit_but_no_guess() {
         CanvasFixture f(3);
         f.session().feed().put(api::GroupRow{.id = "billing", .members = 1, .offsets = {{"orders", 0, 950}}});

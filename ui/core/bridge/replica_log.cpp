@@ -1,5 +1,6 @@
 #include "ui/core/bridge/replica_log.h"
 
+#include "analysis/progress.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/style/format.h"
 
@@ -64,7 +65,10 @@ std::optional<ReplicaLog> replicaLogOf(const api::RowStore& rows, const api::Par
         log.isEstimate = rows.cluster.external && !api::contains(row.isr, broker);
     }
 
-    if (group) log.committed = committedOffset(*group, row.key);
+    // A commit without a lag is out of range. At the end of the bar, it would seem to have caught up.
+    const auto committed = group ? committedOffset(*group, row.key) : std::nullopt;
+    if (committed && api::lag_of(rows, row, *firstOffsetFrom(*group, row.key))) log.committed = committed;
+
     setShownRange(log, row);
     return log;
 }
