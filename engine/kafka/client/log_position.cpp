@@ -28,7 +28,8 @@ std::string describe_position_change(const std::string& topic, const LogPosition
 
     return fmt::format(
         "The log of {}-{} was truncated below offset {}, as after a lost volume or an unclean leader "
-        "election. Any unread records from there on are lost. Reading continues at offset {}.",
+        "election, or it never reached that offset. Any unread records that it dropped are lost. Reading "
+        "continues at offset {}.",
         topic, position.partition, position.offset, resume_offset);
 }
 
