@@ -41,6 +41,15 @@ void testContext(const api::Context& context, QObject* owner, ui::ContextPort::S
         });
 }
 
+base::Result<std::vector<api::Context>> listContexts(QStringList* errors) {
+    contexts::DamagedContexts damaged;
+    auto listed = contexts::ContextStore().list(&damaged);
+
+    if (errors)
+        for (const auto& [name, error] : damaged) *errors << QString::fromStdString(error.detail);
+    return listed;
+}
+
 /// Saving the connection settings accepts a changed cluster ID. The read-only switch saves the context too,
 /// but must not accept anything.
 base::Result<> saveContext(const api::Context& context) {
@@ -68,7 +77,7 @@ std::unique_ptr<api::Session> openContextSession(const api::Context& context) {
 
 ui::ContextPort engineContexts() {
     ui::ContextPort port;
-    port.list = [] { return contexts::ContextStore().list(); };
+    port.list = listContexts;
     port.save = [](const api::Context& context, QObject* owner, ui::ResultCallback<void> done) {
         computeInBackground(
             owner, [context](const std::stop_token&) { return saveContext(context); }, std::move(done));

@@ -21432,6 +21432,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>It stays open as read-only, because it has unsaved drafts. Restore the file, or copy the drafts before you close it.</source>
         <translation>Nó vẫn mở ở chế độ chỉ đọc vì còn bản nháp chưa lưu. Hãy khôi phục tệp, hoặc sao chép các bản nháp trước khi đóng.</translation>
     </message>
+    <message>
+        <source>Its cluster was closed.</source>
+        <translation>Cluster của nó đã được đóng.</translation>
+    </message>
 </context>
 <context>
     <name>ui::Operations</name>

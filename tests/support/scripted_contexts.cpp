@@ -89,7 +89,9 @@ bool ScriptedContexts::report(const api::ConnectionStepResult& result) {
 
 ui::ContextPort ScriptedContexts::port() {
     ui::ContextPort port;
-    port.list = [this]() -> base::Result<std::vector<api::Context>> {
+    port.list = [this](QStringList* errors) -> base::Result<std::vector<api::Context>> {
+        if (errors) *errors << damaged;
+
         std::vector<api::Context> all;
         for (const auto& [name, context] : saved) {
             api::Context& listed = all.emplace_back(context);

@@ -49,6 +49,7 @@ public:
     std::vector<api::MskListing> msk_clusters;
     api::ClusterLayout layout; ///< The racks and brokers of the clusters that are opened.
     std::string save_failure;
+    QStringList damaged; ///< The errors of files that the list leaves out.
     int sessions_opened = 0;
 
 private:

@@ -226,11 +226,16 @@ void OpenClusters::onContextChanged(const QString& name, bool needsNewSession) {
     if (!context) {
         std::vector<ClusterContext*> inAllWindows;
         for (OpenClusters* window : shared_->windows) inAllWindows.push_back(window->find(cluster->key()));
-        if (unsavedDraftsText(inAllWindows).isEmpty()) return close(*cluster);
+        const QString title = tr("The context %1 was removed, or its file is damaged").arg(name);
+        if (unsavedDraftsText(inAllWindows).isEmpty()) {
+            close(*cluster);
+            emit shared_->current->operationFailed(title, tr("Its cluster was closed."));
+            return;
+        }
 
         cluster->bridge().submit(api::SetSafety{true, cluster->isProduction()});
         emit shared_->current->operationFailed(
-            tr("The context %1 was removed, or its file is damaged").arg(name),
+            title,
             tr("It stays open as read-only, because it has unsaved drafts. Restore the file, or copy the "
                "drafts before you close it."));
         return;

@@ -71,17 +71,13 @@ base::Result<api::Context> named_or_current_context(const Invocation& call) {
 
 int context_list(const Invocation& call) {
     const contexts::ContextStore store;
-    std::vector<std::string> damaged;
+    contexts::DamagedContexts damaged;
     const auto saved = store.list(&damaged);
     if (!saved) return report_failure(saved.error().detail);
     const auto current = store.current();
     if (!current) return report_failure(current.error().detail);
 
-    for (const std::string& name : damaged) {
-        if (const auto context = store.load(name); !context) {
-            report_done("Warning: " + context.error().detail);
-        }
-    }
+    for (const auto& [name, error] : damaged) report_done("Warning: " + error.detail);
 
     boost::json::array all;
     Table table{"CURRENT", "NAME", "BOOTSTRAP SERVERS", "SECURITY", "ACCESS"};
@@ -92,7 +88,7 @@ int context_list(const Invocation& call) {
     }
 
     if (call.wants_json()) return print_json(all);
-    return print(all.empty()
+    return print(all.empty() && damaged.empty()
                      ? "There are no contexts. Add one with 'ripariumctl context create NAME -b HOST:PORT'.\n"
                      : table.text());
 }

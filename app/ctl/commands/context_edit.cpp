@@ -204,22 +204,15 @@ int edit_and_save_context(const Invocation& call, api::Context context, const st
     return report_done(confirmation);
 }
 
-bool is_damaged_context(const std::string& name) {
-    std::vector<std::string> damaged;
-    return contexts::ContextStore().list(&damaged) && std::ranges::count(damaged, name) > 0;
-}
-
 int context_add(const Invocation& call) {
     const std::string& name = call.arguments[0];
     if (name == local_cluster_name)
         return usage_error("The name local is reserved for your local clusters. Choose another name.");
 
-    const auto existing = find_context(name);
-    if (existing) {
+    if (find_context(name)) {
         return report_failure(fmt::format(
             "The context {0} already exists. Change it with 'ripariumctl context set {0}'.", name));
     }
-    if (is_damaged_context(name)) return report_failure(existing.error().detail);
 
     const auto msk_cluster = call.value("--msk-cluster");
     for (const std::string_view option : {"--profile", "--region", "--listener"}) {
@@ -279,11 +272,15 @@ int context_set(const Invocation& call) {
 }
 
 int context_remove(const Invocation& call) {
+    contexts::DamagedContexts damaged;
+    if (const auto saved = contexts::ContextStore().list(&damaged); !saved)
+        return report_failure(saved.error().detail);
+
     for (const std::string& name : call.arguments) {
-        if (is_damaged_context(name)) {
-            report_done(fmt::format(
-                "Warning: The file of {} is damaged, so its stored secrets cannot be found, and stay.",
-                name));
+        if (damaged.contains(name)) {
+            report_done(fmt::format("Warning: The file of {} is damaged, so its stored secrets cannot be "
+                                    "identified. They stay in the keyring, or in the folder secrets in {}.",
+                                    name, contexts::ContextStore::default_folder().string()));
             continue;
         }
 

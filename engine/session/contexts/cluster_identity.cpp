@@ -148,7 +148,7 @@ base::Result<> check_other_contexts(const api::Context& context, const std::stri
     if (effect == api::Effect::reads || context.independent) return {};
 
     const ContextStore store;
-    std::vector<std::string> damaged;
+    DamagedContexts damaged;
     const auto saved = store.list(&damaged);
     if (!saved) return saved.error();
 
@@ -157,7 +157,7 @@ base::Result<> check_other_contexts(const api::Context& context, const std::stri
             base::ErrorCategory::refused,
             fmt::format("Nothing was changed, because the file of the context {0} is damaged, and may "
                         "protect this cluster. Repair it, or run 'ripariumctl context delete {0}'.",
-                        damaged.front()));
+                        damaged.begin()->first));
     }
 
     const std::string id =

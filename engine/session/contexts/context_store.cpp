@@ -120,8 +120,8 @@ base::Result<ContextFile> read_context_file(const fs::path& folder, const std::s
     const fs::path path = context_path(folder, name);
     const auto unusable = [&](std::string_view why) {
         return config_error(
-            fmt::format("Cannot read {}: {}. Correct the file, or remove the context and add it again.",
-                        path.string(), why));
+            fmt::format("Cannot read {}: {}. Correct the file, or run `ripariumctl context delete {}`.",
+                        path.string(), why, name));
     };
 
     const auto text = read_small_file(path);
@@ -283,7 +283,7 @@ fs::path ContextStore::default_folder() {
 
 ContextStore::ContextStore(fs::path folder) : folder_(std::move(folder)) {}
 
-base::Result<std::vector<api::Context>> ContextStore::list(std::vector<std::string>* damaged) const {
+base::Result<std::vector<api::Context>> ContextStore::list(DamagedContexts* damaged) const {
     std::error_code error;
     const std::vector<std::string> names = context_names(folder_, error);
     if (error && error != std::errc::no_such_file_or_directory)
@@ -293,8 +293,10 @@ base::Result<std::vector<api::Context>> ContextStore::list(std::vector<std::stri
     for (const std::string& name : names) {
         auto file = read_context_file(folder_, name);
         if (!file) {
-            base::log::warn("contexts", "{}", file.error().detail);
-            if (damaged) damaged->push_back(name);
+            if (damaged)
+                damaged->emplace(name, file.error());
+            else
+                base::log::warn("contexts", "{}", file.error().detail);
             continue;
         }
 
@@ -332,6 +334,7 @@ base::Result<> ContextStore::save(const api::Context& context) const {
     (void)create_private_folder(state_folder(context.name).parent_path()); // Its user reports a failure.
     const platform::DirectoryLock lock(folder_);
     const auto previous = read_context_file(folder_, context.name);
+    if (!previous && require_context(folder_, context.name)) return previous.error();
 
     ContextFile file;
     file.context = context;

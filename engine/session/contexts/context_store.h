@@ -7,8 +7,12 @@
 #include "base/result.h"
 
 #include <filesystem>
+#include <map>
 
 namespace contexts {
+
+/// Why each file cannot be read, by the name of its context.
+using DamagedContexts = std::map<std::string, base::Error>;
 
 class ContextStore {
 public:
@@ -16,14 +20,14 @@ public:
     static std::filesystem::path default_folder();
     explicit ContextStore(std::filesystem::path folder = default_folder());
 
-    /// Sorted by name, without secrets. It never uses the keyring. A damaged file is left out, and its name
-    /// is added to `damaged`.
-    base::Result<std::vector<api::Context>> list(std::vector<std::string>* damaged = nullptr) const;
+    /// Sorted by name, without secrets. It never uses the keyring. A damaged file is left out, and is added
+    /// to `damaged`.
+    base::Result<std::vector<api::Context>> list(DamagedContexts* damaged = nullptr) const;
     /// Includes the secrets. For an unknown name, the error lists the known ones.
     base::Result<api::Context> load(const std::string& name) const;
     /// Adds the stored secrets that `context.secret_keys` names, for testing an edited context.
     base::Result<api::Context> with_secrets(api::Context context) const;
-    /// Adds the context, or replaces the one with its name.
+    /// Adds the context, or replaces the one with its name. It never replaces a damaged file.
     base::Result<> save(const api::Context& context) const;
     /// Also deletes its secrets.
     base::Result<> remove(const std::string& name) const;

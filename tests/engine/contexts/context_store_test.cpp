@@ -184,6 +184,15 @@ private slots:
         QVERIFY(store.remove("broken"));
     }
 
+    void a_damaged_file_is_not_replaced() {
+        const ContextStore store(folder_);
+        QVERIFY(store.save(prod_));
+        std::ofstream(folder_ / "prod.json") << "{";
+
+        VERIFY_CONTAINS(error_of(store.save(prod_)), "prod.json");
+        QCOMPARE(fs::file_size(folder_ / "prod.json"), 1U);
+    }
+
     void concurrent_saves_leave_one_consistent_version() {
         qputenv("RIPARIUM_SECRET_STORE", "file");
         const ContextStore store(folder_);

@@ -13,8 +13,9 @@
 namespace ui {
 
 struct ContextPort {
-    /// Without secrets.
-    std::function<base::Result<std::vector<api::Context>>()> list;
+    /// Without secrets. It leaves out a damaged file, and adds that file's error to `errors` unless it is
+    /// null.
+    std::function<base::Result<std::vector<api::Context>>(QStringList* errors)> list;
     std::function<void(const api::Context& context, QObject* owner, ResultCallback<void> done)> save;
     std::function<void(const QString& name, QObject* owner, ResultCallback<void> done)> remove;
     /// Reads a Java client.properties file or a kcat configuration.

@@ -42,7 +42,7 @@ bool ClusterPicker::event(QEvent* event) {
 
 void ClusterPicker::refreshItems() {
     if (host_.contexts.list)
-        if (auto saved = host_.contexts.list()) contexts_ = std::move(*saved);
+        if (auto saved = host_.contexts.list(nullptr)) contexts_ = std::move(*saved);
 
     Items items{{tr("Choose a cluster"), u""_s}};
     QStringList openContexts;
