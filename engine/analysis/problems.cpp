@@ -431,17 +431,18 @@ Severity client_severity(const ClientHealth& health) {
     return health.state == ClientState::failing && !health.has_exited ? Severity::bad : Severity::warning;
 }
 
-/// Lists the worst clients, and among equals those that have been unhealthy for longest.
 /// Leaves out what differs between two runs of an application, such as times and brokers.
 std::string failure_key(const ClientHealth& health) {
-    std::string key = fmt::format("{} {}", static_cast<int>(health.cause), health.topic);
+    std::string key =
+        fmt::format("{} {} {}", static_cast<int>(health.cause), static_cast<int>(health.error), health.topic);
     if (const auto& denial = health.denial) {
-        key += fmt::format(" {} {} {}", static_cast<int>(denial->cause), denial->principal,
+        key += fmt::format(" {} {} {} {}", static_cast<int>(denial->cause), denial->principal, denial->api,
                            denial->resource ? denial->resource->name : "");
     }
     return key;
 }
 
+/// Lists the worst clients, and among equals those that have been unhealthy for longest.
 void add_client_problems(std::span<const Client> clients, std::span<const StalledGroup> groups,
                          std::vector<Problem>& problems) {
     std::vector<const Client*> candidates;
