@@ -286,6 +286,20 @@ private slots:
         }
     }
 
+    void a_commit_that_is_newer_than_the_end_of_its_log_is_replayed_as_caught_up() {
+        ReplayRig it(1);
+        api::RowStore rows = it.bridge->rows();
+        const api::PartitionKey key = rows.partitions.begin()->first;
+        const std::int64_t end = rows.partitions.at(key).high_watermark;
+        rows.topics.at({key.topic}).records_in_rate = 100;
+        rows.groups[{"billing"}] = {.id = "billing", .members = 1, .offsets = {{key.topic, 0, end + 10}}};
+
+        ui::RecordedLogs logs;
+        logs.sample(rows, 10, key.topic);
+        logs.seek(rows, 10);
+        QCOMPARE(rows.groups.at({"billing"}).offsets.at(0).offset, end);
+    }
+
     void any_order_of_seeks_gives_the_rows_of_that_moment() {
         std::mt19937 random(59);
         ui::RowVersions<int, int> versions;

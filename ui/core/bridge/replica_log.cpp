@@ -65,9 +65,12 @@ std::optional<ReplicaLog> replicaLogOf(const api::RowStore& rows, const api::Par
         log.isEstimate = rows.cluster.external && !api::contains(row.isr, broker);
     }
 
-    // A commit without a lag is out of range. At the end of the bar, it would seem to have caught up.
-    const auto committed = group ? committedOffset(*group, row.key) : std::nullopt;
-    if (committed && api::lag_of(rows, row, *firstOffsetFrom(*group, row.key))) log.committed = committed;
+    // A commit beyond the log would be drawn at its end, as if it had caught up. It has a lag only if the
+    // reported end may be outdated.
+    if (const auto committed = group ? committedOffset(*group, row.key) : std::nullopt) {
+        if (*committed <= row.log_end_offset || api::lag_of(rows, row, *firstOffsetFrom(*group, row.key)))
+            log.committed = committed;
+    }
 
     setShownRange(log, row);
     return log;

@@ -1,5 +1,6 @@
 #include "ui/core/bridge/history/recorded_logs.h"
 
+#include "analysis/progress.h"
 #include "ui/core/bridge/replica_log.h"
 
 #include <algorithm>
@@ -32,6 +33,15 @@ std::vector<const api::TopicRow*> topicsToSample(const api::RowStore& live, cons
         return false;
     });
     return topics;
+}
+
+/// A commit can be newer than the reported end of its log. Without the topic's rate, which is not recorded,
+/// it would count as out of range in the replay.
+void limitToHighWatermarks(const api::RowStore& live, api::GroupRow& group) {
+    for (api::GroupOffset& commit : group.offsets) {
+        if (api::lag_of(live, commit) == 0)
+            commit.offset = live.partitions.at({commit.topic, commit.partition}).high_watermark;
+    }
 }
 
 } // namespace
@@ -67,6 +77,7 @@ void RecordedLogs::sample(const api::RowStore& live, Moment moment, const std::s
     for (const api::TopicRow* topic : topicsToSample(live, shownTopic)) next.addTopic(live, *topic);
     for (const auto& [name, topic] : next.topics)
         if (const api::GroupRow* group = shownGroupOf(live, name)) next.addCommits(*group);
+    for (auto& [key, group] : next.groups) limitToHighWatermarks(live, group);
 
     entries_ += next.entries;
     while (entries_ > max_entries) dropOldest();
