@@ -8751,6 +8751,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Every Kafka client must log in, and can do only what it was granted.</source>
         <translation>Mọi client Kafka phải đăng nhập và chỉ làm được những gì đã được cấp quyền.</translation>
     </message>
+    <message>
+        <source>A rolling restart is in progress.</source>
+        <translation>Đang khởi động lại cuốn chiếu.</translation>
+    </message>
 </context>
 <context>
     <name>ui::AccessTest</name>

@@ -553,6 +553,9 @@ private slots:
         VERIFY_CONTAINS(ui::summarizeAccess(row).sentence, u"can still change ACLs");
         row.security.open_without_acl = false;
         QCOMPARE(ui::summarizeAccess(row).word, u"Secured"_s);
+
+        row.maintenance.emplace();
+        VERIFY_EMPTY(ui::summarizeAccess(row).word);
     }
 
     void a_cell_marks_its_denial_and_shows_the_acls_before_it_grants() {

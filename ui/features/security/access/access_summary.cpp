@@ -91,6 +91,9 @@ AccessSummary summarizeAccess(const api::ClusterRow& cluster) {
                 AccessSummary::tr("No Kafka client can connect. Check the network rules.")};
     }
 
+    // The row has the new settings from the start of the restart, but the nodes take them one by one.
+    if (cluster.maintenance) return {.sentence = AccessSummary::tr("A rolling restart is in progress.")};
+
     return summarizeEntryPoints(access.entry_points, cluster.security.plan);
 }
 
