@@ -21,6 +21,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSpinBox>
+#include <sys/wait.h>
 
 using namespace Qt::StringLiterals;
 
@@ -35,6 +36,13 @@ class ScenarioCardsTest : public QObject {
     }
 
 private slots:
+    /// A command outlives its window, and its QProcess is deleted only when it has ended.
+    void cleanupTestCase() {
+        siginfo_t child{};
+        QTRY_COMPARE(::waitid(P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT | __WALL), -1);
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+    }
+
     void the_sidebar_offers_both_without_a_cluster() {
         support::WindowFixture f;
         auto* list = f.window().findChild<ui::SectionList*>();
