@@ -1,11 +1,36 @@
 """Checks when data is synced, by what survives a power loss."""
 
+import concurrent.futures
+import itertools
 import pathlib
 import unittest
+
+import confluent_kafka
 
 from harness.raw_client import ctl_output
 from harness.server import Folder, Server
 from harness.waiting import attempts, until
+
+TOPICS = 'ordinary', 'prompt'
+
+
+def lose_power_while_writing(server, attempt):
+    """Writes each record to the topics in turn until the power is lost, however long that takes."""
+    producer = confluent_kafka.Producer(
+        {'bootstrap.servers': server.bootstrap, 'linger.ms': 0, 'log_level': 0}
+    )
+    for topic in TOPICS:
+        producer.list_topics(topic, 30)
+    records = ((topic, f'{attempt}:{number}') for number in itertools.count() for topic in TOPICS)
+
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        loss = pool.submit(server.ctl, 'fault', 'power-loss', '--yes')
+        while not loss.done():
+            if producer.flush(0.1) == 0:
+                producer.produce(*next(records))
+        loss.result()
+
+    producer.purge()
 
 
 class Recovery(unittest.TestCase):
@@ -28,18 +53,19 @@ class Recovery(unittest.TestCase):
             server.ctl('topic', 'create', 'ordinary:1')
             server.ctl('topic', 'create', 'prompt:1', '-c', 'flush.ms=0')
 
-            for attempt, _ in enumerate(attempts('only the later record survives a power loss', 120)):
-                for topic in 'ordinary', 'prompt':
-                    server.ctl('produce', topic, stdin=f'{attempt}\n')
-                server.ctl('fault', 'power-loss', '--yes')
+            for attempt, _ in enumerate(attempts('a later record survives without the earlier one', 120)):
+                lose_power_while_writing(server, attempt)
                 server.ctl('fault', 'heal')
 
-                kept = [
-                    topic
-                    for topic in ('ordinary', 'prompt')
-                    if str(attempt) in server.ctl('consume', topic).split()
-                ]
-                if kept == ['prompt']:
+                kept = {
+                    topic: {
+                        line
+                        for line in server.ctl('consume', topic).split()
+                        if line.startswith(f'{attempt}:')
+                    }
+                    for topic in TOPICS
+                }
+                if kept['prompt'] > kept['ordinary']:
                     break
 
 
