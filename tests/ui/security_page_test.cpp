@@ -558,6 +558,14 @@ private slots:
         VERIFY_EMPTY(ui::summarizeAccess(row).word);
     }
 
+    void a_rolling_restart_does_not_hide_a_listener_without_login() {
+        api::ClusterRow row = rig::runningCluster();
+        row.security.access.emplace().listeners = {{api::ListenerKind::plaintext}};
+        row.maintenance.emplace();
+
+        QCOMPARE(ui::summarizeAccess(row).word, u"No login"_s);
+    }
+
     void a_cell_marks_its_denial_and_shows_the_acls_before_it_grants() {
         SecurityPageFixture rig;
         ui::AccessPage page(*rig.cluster);

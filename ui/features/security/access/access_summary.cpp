@@ -14,7 +14,7 @@ namespace {
 
 /// REQUIRES: clients can connect to each of the `entries`.
 AccessSummary summarizeEntryPoints(const std::vector<api::EntryPoint>& entries,
-                                   const api::ListenerPlan& plan) {
+                                   const api::ClusterRow& cluster) {
     using enum style::Tone;
     const auto gives = [&](api::Rights rights) {
         return std::ranges::count(entries, rights, &api::EntryPoint::rights) > 0;
@@ -38,6 +38,10 @@ AccessSummary summarizeEntryPoints(const std::vector<api::EntryPoint>& entries,
     }
     if (gives(api::Rights::unknown)) return {{}, normal, AccessSummary::tr("Access is unknown.")};
 
+    // The row has the new settings from the start of the restart, but the nodes take them one by one.
+    if (cluster.maintenance) return {.sentence = AccessSummary::tr("A rolling restart is in progress.")};
+
+    const api::ListenerPlan& plan = cluster.security.plan;
     const QString login = AccessSummary::tr("Login required");
     if (gives(api::Rights::everything)) {
         return {login, warning,
@@ -91,10 +95,7 @@ AccessSummary summarizeAccess(const api::ClusterRow& cluster) {
                 AccessSummary::tr("No Kafka client can connect. Check the network rules.")};
     }
 
-    // The row has the new settings from the start of the restart, but the nodes take them one by one.
-    if (cluster.maintenance) return {.sentence = AccessSummary::tr("A rolling restart is in progress.")};
-
-    return summarizeEntryPoints(access.entry_points, cluster.security.plan);
+    return summarizeEntryPoints(access.entry_points, cluster);
 }
 
 } // namespace ui
