@@ -53,6 +53,14 @@ private slots:
         QTRY_COMPARE(f.window().sidebar().width(), ui::NavigationRowDelegate::icon_only_width);
         VERIFY_CONTAINS(f.list().viewport()->rect(), f.list().visualItemRect(f.row(u"AWS"_s)));
     }
+    void the_tab_of_the_first_page_is_not_cut_off() {
+        support::WindowFixture f;
+        QVERIFY(QTest::qWaitForWindowActive(&f.window()));
+
+        const auto* tabs = f.find<QTabBar>("pageTabs");
+        VERIFY_CONTAINS(tabs->rect(), tabs->tabRect(0));
+        VERIFY_CONTAINS(tabs->parentWidget()->rect(), tabs->geometry());
+    }
     void pages_that_need_a_missing_capability_are_not_listed() {
         ShellLayout f;
         QVERIFY(!f.row(u"AWS"_s)->isHidden());

@@ -8,6 +8,7 @@ PageTabs::PageTabs(const PaneRegistry& registry, QWidget* parent) : QTabBar(pare
     setObjectName(u"pageTabs"_s);
     setAccessibleName(tr("Pages of the section"));
     setExpanding(false);
+    ensurePolished(); // Otherwise the layout keeps the height from before the style rule for this name.
     connect(this, &QTabBar::currentChanged, this,
             [this](int index) { emit pageSelected(tabData(index).toString(), hasFocus()); });
 }
