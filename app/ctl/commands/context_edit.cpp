@@ -209,10 +209,13 @@ int context_add(const Invocation& call) {
     if (name == local_cluster_name)
         return usage_error("The name local is reserved for your local clusters. Choose another name.");
 
-    if (find_context(name)) {
+    const auto existing = find_context(name);
+    if (existing) {
         return report_failure(fmt::format(
             "The context {0} already exists. Change it with 'ripariumctl context set {0}'.", name));
     }
+    const bool is_unreadable = existing.error().category() == base::ErrorCategory::invalid_config;
+    if (is_unreadable) return report_failure(existing.error().detail);
 
     const auto msk_cluster = call.value("--msk-cluster");
     for (const std::string_view option : {"--profile", "--region", "--listener"}) {

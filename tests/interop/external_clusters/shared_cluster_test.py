@@ -114,7 +114,8 @@ class SharedCluster(plan_case.PlanTest):
         (file,) = pathlib.Path(os.environ['XDG_CONFIG_HOME']).rglob('prod.json')
         file.write_text('{')
         self.assertIn('context prod is damaged', run_cli(*create, code=1).stderr)
-        self.assertIn('prod.json', run_cli('context', 'create', 'prod', '-b', alias, code=1).stderr)
+        again = 'context', 'create', 'prod', '-b', alias, '--username', 'alice'
+        self.assertIn('prod.json', run_cli(*again, code=1).stderr)
         self.assertIn('prod.json', run_cli('context', 'list').stderr)
 
     def test_read_only_and_production_hold_at_any_address_of_the_cluster(self):
