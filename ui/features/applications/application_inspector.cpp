@@ -5,6 +5,7 @@
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/translated.h"
+#include "ui/core/style/format.h"
 #include "ui/core/widgets/elided_label.h"
 #include "ui/core/widgets/fact_list.h"
 #include "ui/features/applications/trend_delegate.h"
@@ -82,7 +83,8 @@ QString slowestPartitionText(SessionBridge& bridge, const api::Group& group) {
 
 FactList::Facts factsOfGroup(SessionBridge& bridge, const Application& application) {
     const api::Group& group = *application.group;
-    return {{ApplicationInspector::tr("Lag"), totalLagText(application.lag)},
+    const QString lag = application.lag.records() ? totalLagText(application.lag) : QString(format::none);
+    return {{ApplicationInspector::tr("Lag"), lag},
             {ApplicationInspector::tr("Trend"), trendText(GroupLags::of(bridge).find(group.id))},
             {ApplicationInspector::tr("Slowest in"), slowestPartitionText(bridge, group)},
             {ApplicationInspector::tr("Members"),
