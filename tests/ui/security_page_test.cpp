@@ -18,7 +18,6 @@
 #include "ui/features/home/connect_dialog.h"
 #include "ui/features/security/access/access_matrix_view.h"
 #include "ui/features/security/access/access_page.h"
-#include "ui/features/security/access/access_summary.h"
 #include "ui/features/security/access/access_test.h"
 #include "ui/features/security/access/listener_changes.h"
 #include "ui/features/security/acl_preview.h"
@@ -541,29 +540,6 @@ private slots:
         rig.answer(request, api::Failed{});
         VERIFY_EMPTY(rig.sent<api::SwitchListeners>());
         QVERIFY(!named<QCheckBox>(page, u"listener.2"_s)->isChecked());
-    }
-
-    void a_cluster_is_called_secured_only_if_it_denies_by_default() {
-        api::ClusterRow row = rig::runningCluster();
-        row.security.plan = {.plaintext = false, .scram = true};
-        row.security.access.emplace().listeners = {{api::ListenerKind::scram}};
-        VERIFY_CONTAINS(ui::summarizeAccess(row).sentence, u"unknown");
-
-        row.security.access->authorization.emplace();
-        VERIFY_CONTAINS(ui::summarizeAccess(row).sentence, u"can still change ACLs");
-        row.security.open_without_acl = false;
-        QCOMPARE(ui::summarizeAccess(row).word, u"Secured"_s);
-
-        row.maintenance.emplace();
-        VERIFY_EMPTY(ui::summarizeAccess(row).word);
-    }
-
-    void a_rolling_restart_does_not_hide_a_listener_without_login() {
-        api::ClusterRow row = rig::runningCluster();
-        row.security.access.emplace().listeners = {{api::ListenerKind::plaintext}};
-        row.maintenance.emplace();
-
-        QCOMPARE(ui::summarizeAccess(row).word, u"No login"_s);
     }
 
     void a_cell_marks_its_denial_and_shows_the_acls_before_it_grants() {

@@ -39,10 +39,8 @@ AccessSummary summarizeEntryPoints(const std::vector<api::EntryPoint>& entries,
     if (gives(api::Rights::unknown)) return {{}, normal, AccessSummary::tr("Access is unknown.")};
 
     // The row has the new settings from the start of the restart, but the nodes take them one by one.
-    if (cluster.maintenance) return {.sentence = AccessSummary::tr("A rolling restart is in progress.")};
-
+    const QString login = cluster.maintenance ? QString() : AccessSummary::tr("Login required");
     const api::ListenerPlan& plan = cluster.security.plan;
-    const QString login = AccessSummary::tr("Login required");
     if (gives(api::Rights::everything)) {
         return {login, warning,
                 AccessSummary::tr("Any user can still change ACLs and passwords. Restrict the Cluster "
@@ -57,6 +55,7 @@ AccessSummary summarizeEntryPoints(const std::vector<api::EntryPoint>& entries,
     }
     if (plan.sasl_plaintext || plan.plaintext)
         return {login, warning, AccessSummary::tr("One listener does not encrypt its traffic.")};
+    if (cluster.maintenance) return {.sentence = AccessSummary::tr("A rolling restart is in progress.")};
 
     return {AccessSummary::tr("Secured"), ok,
             AccessSummary::tr("Every Kafka client must log in, and can do only what it was granted.")};
