@@ -105,7 +105,10 @@ std::vector<std::string> context_names(const fs::path& folder, std::error_code& 
 
 base::Result<> require_context(const fs::path& folder, const std::string& name) {
     std::error_code ignored;
-    if (!folder.empty() && is_valid_name(name) && fs::exists(context_path(folder, name), ignored)) return {};
+    // A link counts even while its target is missing, for example on a volume that is not mounted.
+    const fs::file_status entry = fs::symlink_status(context_path(folder, name), ignored);
+    if (!folder.empty() && is_valid_name(name) && fs::exists(entry)) return {};
+
     const std::vector<std::string> known = context_names(folder, ignored);
     return base::Error(base::ErrorCategory::not_found,
                        fmt::format("There is no context \"{}\". {}", name,

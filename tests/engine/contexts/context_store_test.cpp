@@ -193,6 +193,17 @@ private slots:
         QCOMPARE(fs::file_size(folder_ / "prod.json"), 1U);
     }
 
+    void a_link_to_a_missing_file_is_not_replaced_and_can_be_removed() {
+        const ContextStore store(folder_);
+        fs::create_directories(folder_);
+        fs::create_symlink("unmounted/prod.json", folder_ / "prod.json");
+
+        VERIFY_CONTAINS(error_of(store.save(prod_)), "prod.json");
+        QVERIFY(fs::is_symlink(folder_ / "prod.json"));
+        QVERIFY(store.remove("prod"));
+        QVERIFY(!fs::is_symlink(folder_ / "prod.json"));
+    }
+
     void concurrent_saves_leave_one_consistent_version() {
         qputenv("RIPARIUM_SECRET_STORE", "file");
         const ContextStore store(folder_);
