@@ -59,6 +59,11 @@ private slots:
         forbidden.health.denial =
             AccessRefused{.principal = "User:alice", .resource = ResourcePattern{.name = "orders"}};
         QCOMPARE(problem_count({wrong_password, forbidden, forbidden}), 2U);
+
+        Client other_error = forbidden, other_api = forbidden;
+        other_error.health.error = kafka::ErrorCode::topic_authorization_failed;
+        other_api.health.denial->api = "Fetch";
+        QCOMPARE(problem_count({forbidden, other_error, other_api}), 3U);
     }
 
     void the_lag_of_a_group_is_listed_once() {
