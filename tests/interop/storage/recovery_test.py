@@ -12,6 +12,7 @@ from harness.server import Folder, Server
 from harness.waiting import attempts, until
 
 TOPICS = 'ordinary', 'prompt'
+MIN_LEAD = 3  # Records. Two logs that are synced together can differ by one.
 
 
 def lose_power_while_writing(server, attempt):
@@ -21,13 +22,21 @@ def lose_power_while_writing(server, attempt):
     )
     for topic in TOPICS:
         producer.list_topics(topic, 30)
-    records = ((topic, f'{attempt}:{number}') for number in itertools.count() for topic in TOPICS)
+
+    def write(number):
+        for topic in TOPICS:
+            producer.produce(topic, f'{attempt}:{number}')
+            producer.flush(1)
+        producer.poll(0.1)
+
+    numbers = itertools.count()
+    for _ in range(MIN_LEAD):
+        write(next(numbers))
 
     with concurrent.futures.ThreadPoolExecutor() as pool:
         loss = pool.submit(server.ctl, 'fault', 'power-loss', '--yes')
         while not loss.done():
-            if producer.flush(0.1) == 0:
-                producer.produce(*next(records))
+            write(next(numbers))
         loss.result()
 
     producer.purge()
@@ -53,7 +62,7 @@ class Recovery(unittest.TestCase):
             server.ctl('topic', 'create', 'ordinary:1')
             server.ctl('topic', 'create', 'prompt:1', '-c', 'flush.ms=0')
 
-            for attempt, _ in enumerate(attempts('a later record survives without the earlier one', 120)):
+            for attempt, _ in enumerate(attempts('later records survive without earlier ones', 120)):
                 lose_power_while_writing(server, attempt)
                 server.ctl('fault', 'heal')
 
@@ -65,7 +74,7 @@ class Recovery(unittest.TestCase):
                     }
                     for topic in TOPICS
                 }
-                if kept['prompt'] > kept['ordinary']:
+                if len(kept['prompt']) >= len(kept['ordinary']) + MIN_LEAD:
                     break
 
 
