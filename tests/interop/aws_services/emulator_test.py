@@ -890,6 +890,8 @@ class Emulator(unittest.TestCase):
             sqs.send_message(QueueUrl='{queue}', MessageBody=str(count + 1))""",
         )
         self.allow_role(name, '*', '*')
+        # Concurrent batches end in any order, so the last result might not be that of the last message.
+        functions.put_function_concurrency(FunctionName=function, ReservedConcurrentExecutions=1)
 
         mapping = functions.create_event_source_mapping(
             FunctionName=function, EventSourceArn=arn_of('sqs', name), **mapping_options
