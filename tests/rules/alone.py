@@ -79,6 +79,18 @@ def includes_of(file, folders):
     return found
 
 
+@functools.cache
+def suppresses_warnings(include, folders):
+    """GCC 12 ignores such a pragma in the templates of a precompiled header (bug 64117)."""
+    if include.startswith('<'):
+        return False
+
+    header = pathlib.Path(include.strip('"'))
+    if '#pragma GCC diagnostic' in header.read_text():
+        return True
+    return any(suppresses_warnings(it, folders) for it in includes_of(header, folders))
+
+
 def take_job(files):
     """Takes the first (entry, includes) of `files` and the similar ones that maximize the saving per file."""
     taken, shared = [files.pop(0)], []
@@ -98,9 +110,9 @@ def jobs(entries):
     alike = collections.defaultdict(list)
     for entry in entries:
         words = compiler(entry)
-        includes = includes_of(
-            pathlib.Path(entry['file']), tuple(word[2:] for word in words if word.startswith('-I'))
-        )
+        folders = tuple(word[2:] for word in words if word.startswith('-I'))
+        includes = includes_of(pathlib.Path(entry['file']), folders)
+        includes = {it for it in includes if not suppresses_warnings(it, folders)}
         alike[frozenset(word for word in words if word.startswith(('-f', '-DQT_')))].append((entry, includes))
 
     found = []
