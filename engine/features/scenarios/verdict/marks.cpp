@@ -137,13 +137,14 @@ std::vector<Period> forced_pauses(const History& history) {
         if (it.kind == History::Intervention::Kind::held_requests) pauses.push_back(it.period);
 
     using enum InstanceEvent::Kind;
-    std::optional<double> down_since;
+    std::map<int, double> down_since;
     for (const InstanceEvent& event : history.instances) {
-        if (event.kind == killed || event.kind == stopped || event.kind == frozen) down_since = event.time;
-        if (down_since && (event.kind == started || event.kind == thawed)) {
-            pauses.push_back({*down_since, event.time});
-            down_since.reset();
-        }
+        if (event.kind == killed || event.kind == stopped || event.kind == frozen)
+            down_since.try_emplace(event.instance, event.time);
+        if (event.kind != started && event.kind != thawed) continue;
+
+        if (const auto down = down_since.extract(event.instance))
+            pauses.push_back({down.mapped(), event.time});
     }
     return pauses;
 }
