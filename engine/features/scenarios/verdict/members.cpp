@@ -152,13 +152,15 @@ std::optional<VanishedMember> find_vanished_member(const Evidence& seen) {
                 member.stays ? nullptr : action_of_member(seen, member.member, rebalance.time);
             if (!action || seen.end_of(*action) || seen.join_after(action->process(), action->time()))
                 continue;
-            if (seen.last_event(InstanceEvent::Kind::frozen, {0, rebalance.time}, action->request->instance))
+
+            const Period silence{action->sent() - reaction_time, rebalance.time};
+            const std::optional<int> instance = action->request->instance;
+            if (seen.last_event(InstanceEvent::Kind::frozen, silence, instance) ||
+                seen.last_event(InstanceEvent::Kind::thawed, silence, instance))
                 continue;
 
             // The process of an unknown instance may be one that the scenario has ended.
-            if (!action->request->instance &&
-                is_forced(seen, {action->time() - reaction_time, rebalance.time}))
-                continue;
+            if (!instance && is_forced(seen, silence)) continue;
 
             const VanishedMember vanished = describe_vanished(seen, *action, rebalance);
 
