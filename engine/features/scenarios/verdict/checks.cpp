@@ -149,7 +149,8 @@ CheckResult missing_leave_warning(const InstanceEvent& stop) {
 /// A topic with one replica has no leader that could refuse a write, so it is enough that the broker had it.
 bool is_blocked_by(const Evidence& seen, const Write& write, const History::Fault& fault) {
     if (seen.history.topics.at(write->topic).replication_factor == 1) {
-        const bool is_in_use = seen.is_output(write->topic) || write.time() > fault.start - reaction_time;
+        const Period around{fault.start - reaction_time, seen.period_of(fault).end + reaction_time};
+        const bool is_in_use = seen.is_output(write->topic) || around.contains(write.time());
         return is_in_use && write.request->broker == fault.fault.node->id;
     }
     return write.error == ErrorCode::not_enough_replicas && seen.period_of(fault).contains(write.time());
@@ -194,7 +195,8 @@ Check check_loss(const Evidence& seen) {
             .set(State::failed, Text::plural(lost, "The cluster lost %n acknowledged record.",
                                              "The cluster lost %n acknowledged records."))
             .because(cause_of_cluster_loss(seen));
-        return seen.history.findings ? check.showing(seen.history.findings->missing) : check;
+        const Findings* found = valid_findings(seen.history);
+        return found ? check.showing(found->missing) : check;
     }
 
     const Write* weak = first_of(seen.writes, [](const Write& it) { return it->acks != -1; });
