@@ -48,8 +48,8 @@ bool has_recovered(const Evidence& seen, const History::Denial& denial) {
     return seen.has_worked_after(denial.time);
 }
 
-Diagnosis cause_in_access(const Evidence& seen) {
-    const History::Denial* denial = lasting_denial(seen);
+Diagnosis cause_in_access(const Evidence& seen, double until) {
+    const History::Denial* denial = lasting_denial(seen, until);
     if (!denial) return {};
     if (denial->event.cause == api::RefusalCause::login_expired)
         return likely(Cause::no_reauthentication, denial->time);
@@ -119,7 +119,10 @@ Diagnosis find_obstacle(const Evidence& seen, const Suspects& suspects) {
         return {record->kind == BadRecordStep::Kind::tombstone ? Cause::tombstone : Cause::poison_record,
                 record->time};
     }
-    if (const Diagnosis access = cause_in_access(seen)) return access;
+
+    // The cluster can report a denial or an eviction after the client has noticed it.
+    const double reported_by = suspects.period.end + reaction_time;
+    if (const Diagnosis access = cause_in_access(seen, reported_by)) return access;
     if (const Diagnosis fencing = cause_in_fencing(seen, suspects)) return fencing;
 
     const Write* refused = last_of(seen.failed_writes, [&](const Write& it) {
@@ -136,7 +139,9 @@ Diagnosis find_obstacle(const Evidence& seen, const Suspects& suspects) {
     };
     if (expired && !last_of(seen.fetches, resumes)) return {Cause::fatal_out_of_range, expired->time()};
 
-    if (const auto evictions = find_evictions(seen); !evictions.empty()) return evictions.back();
+    const std::vector<Diagnosis> evictions = find_evictions(seen);
+    const auto is_in_time = [&](const Diagnosis& it) { return it.time <= reported_by; };
+    if (const Diagnosis* eviction = last_of(evictions, is_in_time)) return *eviction;
     if (const Diagnosis eviction = find_fatal_eviction(seen, suspects.instance, suspects.period.end))
         return eviction;
     return cause_in_bootstrap(seen, suspects);
@@ -185,9 +190,10 @@ bool lacks_spare_replica(const Evidence& seen, const std::string& topic) {
            found->second.replication_factor <= found->second.min_insync_replicas;
 }
 
-const History::Denial* lasting_denial(const Evidence& seen) {
+const History::Denial* lasting_denial(const Evidence& seen, std::optional<double> until) {
     const History::Denial* expired_session = nullptr;
     for (auto it = seen.history.denials.rbegin(); it != seen.history.denials.rend(); ++it) {
+        if (until && it->time > *until) continue;
         if (!blocks_records(it->event) || !is_of_application(seen, *it) || has_recovered(seen, *it)) continue;
 
         // Sessions also expire when new logins are refused, and the refusal is the more specific cause.

@@ -13,8 +13,9 @@ Diagnosis cause_of_stall(const Evidence& seen, const History::Wait& wait);
 /// The same for the end of the run.
 Diagnosis cause_of_lag(const Evidence& seen);
 
-/// The last refused login or denied request. It is null if the application has recovered from it.
-const History::Denial* lasting_denial(const Evidence& seen);
+/// The last refused login or denied request up to a time. It is null if the application has recovered from
+/// it.
+const History::Denial* lasting_denial(const Evidence& seen, std::optional<double> until = {});
 /// Whether writes with acks=all fail as soon as one replica is down.
 bool lacks_spare_replica(const Evidence& seen, const std::string& topic);
 
