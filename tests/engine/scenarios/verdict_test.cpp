@@ -179,8 +179,8 @@ private slots:
             {"slow, before a fetched bad record",
              {"delivery", invalid, "too slow", "skip"},
              [](Script& s) {
-                 s.bad_record(corrupt, 18).fetch(0).fetch(10).stall().commit(5).history.waits[0].period.end =
-                     s.now;
+                 s.bad_record(corrupt, 18).fetch(0).fetch(10).stall().commit(5);
+                 s.history.waits[0].period.end = s.now;
              }},
             {"delivered, with a rare commit before a bad record",
              {"delivery", passed},
