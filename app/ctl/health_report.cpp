@@ -3,6 +3,7 @@
 #include "analysis/json_names.h"
 #include "analysis/text/cluster_text.h"
 #include "analysis/text/problem_text.h"
+#include "api/commands/metadata_commands.h"
 #include "api/rows/schema_registry_row.h"
 #include "app/ctl/commands/client_health_text.h"
 #include "app/ctl/output.h"

@@ -7,6 +7,7 @@
 #include "ui/shell/labs/lab_dock.h"
 #include "ui/shell/scenarios/scenario_dock.h"
 
+#include <QAbstractButton>
 #include <QTabWidget>
 #include <QtCore/qtestsupport_core.h>
 

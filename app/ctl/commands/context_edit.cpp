@@ -1,5 +1,6 @@
 // ripariumctl context create, set and delete.
 
+#include "api/commands/session_commands.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/cluster_reference.h"
 #include "app/ctl/external/context_options.h"

@@ -3,6 +3,7 @@
 #include "base/json/literals.h"
 #include "base/spelling.h"
 #include "base/text.h"
+#include "serde/json_tree.h"
 #include "serde/schema/schema.h"
 
 #include <algorithm>

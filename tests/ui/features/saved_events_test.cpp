@@ -1,6 +1,7 @@
 // How the window treats the events that a session replays from earlier runs.
 
 #include "support/test_program.h"
+#include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/history.h"
 #include "ui/features/security/refusals.h"
 #include "ui/rig.h"

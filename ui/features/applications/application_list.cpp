@@ -9,6 +9,8 @@
 #include "ui/features/dataflow/rising_lag.h"
 #include "ui/features/groups/group_page_text.h"
 
+#include <QCoreApplication>
+
 namespace ui {
 
 using namespace Qt::StringLiterals;

@@ -1,5 +1,6 @@
 #include "ui/features/produce/key_locator.h"
 
+#include "api/commands/record_commands.h"
 #include "ui/core/models/event_text.h"
 
 #include <utility>

@@ -3,6 +3,8 @@
 #include <QCoreApplication>
 #include <QMenu>
 
+#include "ui/core/models/problem_text.h"
+#include "ui/core/panes/reasons.h"
 #include "ui/features/planning/planning_actions.h"
 #include "ui/features/topics/configure_topics_dialog.h"
 #include "ui/features/topics/create_topic_dialog.h"

@@ -14,6 +14,7 @@
 #include "ui/core/style/theme.h"
 #include "ui/features/components/component_monitor.h"
 
+#include <QEvent>
 #include <QMenu>
 #include <QPainter>
 

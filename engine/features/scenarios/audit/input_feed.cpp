@@ -8,6 +8,7 @@
 #include "kafka/client/sequenced_produce.h"
 #include "kafka/client/waiting_client.h"
 
+#include <algorithm>
 #include <thread>
 
 namespace scenarios {

@@ -3,6 +3,7 @@
 #include "analysis/text/denial_text.h"
 #include "api/acl_text.h"
 #include "ui/core/bridge/clock.h"
+#include "ui/core/models/event_text.h"
 #include "ui/core/models/translated.h"
 #include "ui/core/widgets/form_layout.h"
 #include "ui/features/security/acl_preview.h"

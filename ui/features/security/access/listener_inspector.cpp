@@ -3,6 +3,7 @@
 #include "analysis/published_ports.h"
 #include "analysis/text/problem_text.h"
 #include "api/rows/layout.h"
+#include "ui/core/models/event_text.h"
 #include "ui/core/models/security_text.h"
 #include "ui/core/models/translated.h"
 #include "ui/core/panes/drafts.h"
