@@ -93,5 +93,7 @@ int main(int argc, char** argv) {
     QGuiApplication::setQuitOnLastWindowClosed(false);
 
     const support::UrlHandlerStub desktop;
-    return soakFor(seconds, seed, folder.path());
+    const int status = soakFor(seconds, seed, folder.path());
+    folder.setAutoRemove(status == 0); // The log of actions explains a failure.
+    return status;
 }

@@ -12,6 +12,7 @@
 
 #include <QApplication>
 #include <QDir>
+#include <QFile>
 #include <cstdio>
 #include <iterator>
 
@@ -30,12 +31,7 @@ constexpr int stop_timeout_ms = 30'000;
 
 Supervisor::Supervisor(support::Monkey& monkey, QString folder)
     : monkey_(monkey), folder_(std::move(folder)) {
-    document_ = folder_ + u"/soak.riparium"_s;
-    auto layout = *api::preset("ha");
-    layout.name = "soak";
-    if (const auto saved = app::engineSessions().save(document_, layout); !saved)
-        qFatal("%s", saved.error().detail.c_str());
-
+    createDocument();
     ui::style::Theme::instance().start(*static_cast<QApplication*>(QCoreApplication::instance()));
     openWindow();
     clock_.start();
@@ -43,6 +39,14 @@ Supervisor::Supervisor(support::Monkey& monkey, QString folder)
 
 Supervisor::~Supervisor() {
     endLoad();
+}
+
+void Supervisor::createDocument() {
+    document_ = folder_ + u"/soak-%1.riparium"_s.arg(++documents_);
+    auto layout = *api::preset("ha");
+    layout.name = "soak";
+    if (const auto saved = app::engineSessions().save(document_, layout); !saved)
+        qFatal("%s", saved.error().detail.c_str());
 }
 
 void Supervisor::openWindow() {
@@ -83,7 +87,10 @@ void Supervisor::poll() {
 /// Keeps the soak cluster open and running, and periodically closes other clusters.
 void Supervisor::keepOpen() {
     auto& openClusters = window_->openClusters();
-    if (!openClusters.find(document_)) window_->openDocument(document_, true);
+    if (!openClusters.find(document_)) {
+        if (!QFile::exists(document_)) createDocument(); // Random input has deleted the cluster.
+        window_->openDocument(document_, true);
+    }
 
     ui::ClusterContext* own = openClusters.find(document_);
     if (own && !own->isActive()) {
@@ -192,7 +199,8 @@ void Supervisor::end() {
 }
 
 QString Supervisor::summary() const {
-    return u"%1 records acknowledged, %2 windows, %3 starts, %4 faults"_s.arg(acknowledged())
+    return u"%1 records acknowledged, %2 clusters, %3 windows, %4 starts, %5 faults"_s.arg(acknowledged())
+        .arg(documents_)
         .arg(windows_)
         .arg(starts_)
         .arg(faults_);

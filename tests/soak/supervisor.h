@@ -29,6 +29,7 @@ private:
     bool isDue(int periodSeconds) const {
         return seconds_ / periodSeconds > previousSeconds_ / periodSeconds;
     }
+    void createDocument();
     void openWindow();
     void keepOpen();
     void deleteSurplus(ui::ClusterContext& cluster);
@@ -44,7 +45,7 @@ private:
     std::string failure_; ///< The last start failure that was printed.
     QElapsedTimer clock_;
     qint64 seconds_ = 0, previousSeconds_ = 0, acknowledged_ = 0, now_ = 0, seen_ = 0;
-    int windows_ = 0, starts_ = 0, faults_ = 0;
+    int documents_ = 0, windows_ = 0, starts_ = 0, faults_ = 0;
 };
 
 } // namespace soak
