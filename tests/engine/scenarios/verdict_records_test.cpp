@@ -1,4 +1,5 @@
-// The cause that is named for a lost, repeated or reordered record, and the story that is told about it.
+// The cause that is named for a lost, repeated or reordered record, and the explanation that is shown about
+// it.
 #include "features/scenarios/verdict/record_causes.h"
 #include "features/scenarios/verdict/record_trace.h"
 #include "scripted_history.h"
@@ -17,7 +18,7 @@ using scenarios::judging::likely;
 using Script = scenarios::ScriptedHistory;
 using Error = kafka::ErrorCode;
 using Txn = api::activity::Transaction::Step;
-using Story = std::vector<std::string>;
+using Explanation = std::vector<std::string>;
 using enum scenarios::judging::Cause;
 using enum History::InstanceEvent::Kind;
 namespace judging = scenarios::judging;
@@ -96,25 +97,25 @@ void verify_reordering_causes(std::initializer_list<CauseCase> cases) {
     verify_causes(judging::cause_of_reordering, input_with_outputs({15, 5}), cases);
 }
 
-Story story_of(Script& script, const Violation& violation = input_with_outputs({})) {
+Explanation explanation_of(Script& script, const Violation& violation = input_with_outputs({})) {
     const History history = script.finished();
-    Story story;
+    Explanation explanation;
     for (const auto& line : judging::trace_record(Evidence(history), violation))
-        story.push_back(line.text.english());
-    return story;
+        explanation.push_back(line.text.english());
+    return explanation;
 }
 
-struct StoryCase {
+struct ExplanationCase {
     const char* name;
-    Story expected;
+    Explanation expected;
     void (*script)(Script&);
 };
 
-void verify_stories(const Violation& violation, std::initializer_list<StoryCase> cases) {
-    for (const StoryCase& it : cases) {
+void verify_explanations(const Violation& violation, std::initializer_list<ExplanationCase> cases) {
+    for (const ExplanationCase& it : cases) {
         Script script;
         it.script(script);
-        FOR_CASE(it.name, QCOMPARE(story_of(script, violation), it.expected));
+        FOR_CASE(it.name, QCOMPARE(explanation_of(script, violation), it.expected));
     }
 }
 
@@ -420,9 +421,9 @@ private slots:
         QVERIFY(!judging::prevailing_cause(seen, {}, judging::cause_of_missing));
     }
 
-    void the_story_says_who_wrote_an_output_and_how() {
+    void the_explanation_shows_who_wrote_an_output_and_how() {
         const std::string writes = " writes offset 5 of invoices-0 ";
-        const std::initializer_list<StoryCase> cases{
+        const std::initializer_list<ExplanationCase> cases{
             {"an idempotent producer",
              {"Instance 2 (PID 200)" + writes + "(acks=all, idempotent)."},
              [](Script& s) {
@@ -436,12 +437,12 @@ private slots:
              {"The client 'billing'" + writes + "(acks=1, not idempotent)."},
              [](Script& s) { with_acks(s, 1).write(0).history.requests.back().instance.reset(); }},
         };
-        verify_stories({{}, input_with_outputs({5}).outputs}, cases);
+        verify_explanations({{}, input_with_outputs({5}).outputs}, cases);
     }
 
-    void the_story_says_how_a_write_failed() {
+    void the_explanation_shows_how_a_write_failed() {
         const std::string sends = "Instance 1 (PID 100) sends a batch to invoices-0 (acks=all, idempotent). ";
-        const std::initializer_list<StoryCase> cases{
+        const std::initializer_list<ExplanationCase> cases{
             {"an error",
              {fetch_line, sends + "Broker 1 answers NOT_ENOUGH_REPLICAS."},
              [](Script& s) { fail_write(s.fetch(0)); }},
@@ -454,14 +455,14 @@ private slots:
                  s.fetch(0).write(-1).history.requests.back().outcome = api::activity::Outcome::discarded;
              }},
         };
-        verify_stories(input_with_outputs({}), cases);
+        verify_explanations(input_with_outputs({}), cases);
     }
 
-    void the_story_says_whether_the_record_was_fetched() {
-        const std::initializer_list<StoryCase> cases{
+    void the_explanation_shows_whether_the_record_was_fetched() {
+        const std::initializer_list<ExplanationCase> cases{
             {"only other records", {no_fetch_line}, [](Script& s) { s.fetch(10); }},
             {"requests may be missing", {}, [](Script& s) { s.fetch(10).history.gaps = {{0, 1}}; }},
-            {"over and over", Story(4, fetch_line),
+            {"over and over", Explanation(4, fetch_line),
              [](Script& s) { s.fetch(0).fetch(0).fetch(0).fetch(0).fetch(0).fetch(0); }},
             {"a reset",
              {"Instance 1 (PID 100) asks for offset 3. Broker 1 answers OFFSET_OUT_OF_RANGE.",
@@ -474,17 +475,17 @@ private slots:
              {fetch_line},
              [](Script& s) { fail_fetch(s, Error::not_leader_or_follower).fetch(0); }},
         };
-        verify_stories(input_with_outputs({}), cases);
+        verify_explanations(input_with_outputs({}), cases);
     }
 
-    void the_story_has_a_failed_commit_only_if_it_was_the_first_past_the_record() {
+    void the_explanation_has_a_failed_commit_only_if_it_was_the_first_past_the_record() {
         constexpr Error error = Error::illegal_generation;
         const std::string tries = "Instance 1 (PID 100) tries to commit offset 10, without effect. "
                                   "Broker 1 answers ILLEGAL_GENERATION.";
         const std::string commits =
             "Instance 1 (PID 100) commits offset 10 for the group billing, which is past the record.";
 
-        const std::initializer_list<StoryCase> cases{
+        const std::initializer_list<ExplanationCase> cases{
             {"the only commit", {fetch_line, tries}, [](Script& s) { s.fetch(0).commit(10).refused(error); }},
             {"before a success",
              {fetch_line, tries, commits},
@@ -501,15 +502,15 @@ private slots:
                  s.fetch(0).request({api::activity::Commit{"billing", "orders", 1, 10}, error});
              }},
         };
-        verify_stories(input_with_outputs({}), cases);
+        verify_explanations(input_with_outputs({}), cases);
     }
 
-    void the_story_has_a_write_that_a_truncation_may_have_dropped() {
+    void the_explanation_has_a_write_that_a_truncation_may_have_dropped() {
         const std::string sends =
             "Instance 1 (PID 100) sends a batch to invoices-0 (acks=1, not idempotent).";
-        const Story without_write{fetch_line, truncation_line};
+        const Explanation without_write{fetch_line, truncation_line};
 
-        const std::initializer_list<StoryCase> cases{
+        const std::initializer_list<ExplanationCase> cases{
             {"acks=1",
              {fetch_line, sends, truncation_line},
              [](Script& s) { truncate_log(with_acks(s, 1).fetch(0).write(0)); }},
@@ -543,31 +544,32 @@ private slots:
                  truncate_log(with_acks(s, 1).fetch(0).write(0), "audit");
              }},
         };
-        verify_stories(input_with_outputs({}), cases);
+        verify_explanations(input_with_outputs({}), cases);
     }
 
-    void the_story_guesses_no_write_for_a_record_that_has_an_output() {
+    void the_explanation_guesses_no_write_for_a_record_that_has_an_output() {
         Script script;
         truncate_log(with_acks(script, 1).fetch(0).write(0));
 
         const auto writes = "Instance 1 (PID 100) writes offset 5 of invoices-0 (acks=1, not idempotent).";
-        QCOMPARE(story_of(script, input_with_outputs({5})), (Story{fetch_line, writes, truncation_line}));
+        QCOMPARE(explanation_of(script, input_with_outputs({5})),
+                 (Explanation{fetch_line, writes, truncation_line}));
     }
 
-    void the_story_has_nearby_faults_but_no_stall() {
+    void the_explanation_has_nearby_faults_but_no_stall() {
         Script script;
         script.write(0).fetch(0).broker_down(5).wait(30).restart().write(10);
-        QCOMPARE(story_of(script), (Story{fetch_line, "Broker 1 is down."}));
+        QCOMPARE(explanation_of(script), (Explanation{fetch_line, "Broker 1 is down."}));
     }
 
-    void many_faults_do_not_make_the_story_longer_than_twenty_lines() {
+    void many_faults_do_not_make_the_explanation_longer_than_twenty_lines() {
         Script script;
         script.fetch(0);
         for (int i = 0; i < 30; ++i) script.broker_down(0.05);
 
-        const Story story = story_of(script);
-        QCOMPARE(story.size(), 20);
-        QCOMPARE(story.front(), fetch_line);
+        const Explanation explanation = explanation_of(script);
+        QCOMPARE(explanation.size(), 20);
+        QCOMPARE(explanation.front(), fetch_line);
     }
 };
 
