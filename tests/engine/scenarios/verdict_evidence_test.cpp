@@ -292,8 +292,34 @@ private slots:
                      s.at(10).as(1).event(Event::stopped);
                      s.at(40).as(0).restart(Event::exited);
                  }},
-                {"overlapping kills", 15,
+                {"a stop while another instance runs", 50,
                  [](EvidenceRun& s) {
+                     s.history.application.instances = 2;
+                     s.at(10).event(Event::stopped);
+                     s.at(40).event(Event::started);
+                 }},
+                {"a freeze while an extra instance runs", 43,
+                 [](EvidenceRun& s) {
+                     s.at(10).event(Event::frozen);
+                     s.at(12).as(1).event(Event::started);
+                     s.at(40).as(0).event(Event::thawed);
+                 }},
+                {"a stop until the end", 5, [](EvidenceRun& s) { s.at(10).event(Event::stopped); }},
+                {"an exit", 50,
+                 [](EvidenceRun& s) {
+                     s.at(10).event(Event::exited);
+                     s.at(40).event(Event::started);
+                 }},
+                {"a kill after the other instance has exited", 15,
+                 [](EvidenceRun& s) {
+                     s.history.application.instances = 2;
+                     s.at(8).as(1).event(Event::exited);
+                     s.at(10).as(0).event(Event::killed);
+                     s.at(40).event(Event::started);
+                 }},
+                {"overlapping kills", 30,
+                 [](EvidenceRun& s) {
+                     s.history.application.instances = 2;
                      s.at(10).event(Event::killed);
                      s.at(35).as(1).event(Event::killed);
                      s.at(40).as(0).event(Event::started);

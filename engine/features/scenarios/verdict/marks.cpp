@@ -131,21 +131,29 @@ std::vector<ChartMark> cluster_fault_marks(const Evidence& seen) {
     return marks;
 }
 
+/// An instance that still runs must take over, so a pause begins only when the scenario stops the last one.
 std::vector<Period> forced_pauses(const History& history) {
     std::vector<Period> pauses;
     for (const History::Intervention& it : history.interventions)
         if (it.kind == History::Intervention::Kind::held_requests) pauses.push_back(it.period);
 
-    using enum InstanceEvent::Kind;
-    std::map<int, double> down_since;
-    for (const InstanceEvent& event : history.instances) {
-        if (event.kind == killed || event.kind == stopped || event.kind == frozen)
-            down_since.try_emplace(event.instance, event.time);
-        if (event.kind != started && event.kind != thawed) continue;
+    std::set<int> running;
+    for (int instance = 0; instance < history.application.instances; ++instance) running.insert(instance);
 
-        if (const auto down = down_since.extract(event.instance))
-            pauses.push_back({down.mapped(), event.time});
+    using enum InstanceEvent::Kind;
+    std::optional<double> all_down_since;
+    for (const InstanceEvent& event : history.instances) {
+        if (event.kind == started || event.kind == thawed) {
+            if (all_down_since) pauses.push_back({*all_down_since, event.time});
+            all_down_since.reset();
+            running.insert(event.instance);
+        } else if (event.kind != terminated) {
+            const bool was_last = running.erase(event.instance) > 0 && running.empty();
+            if (was_last && event.kind != exited) all_down_since = event.time;
+        }
     }
+
+    if (all_down_since) pauses.push_back({*all_down_since, history.end});
     return pauses;
 }
 

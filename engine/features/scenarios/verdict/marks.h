@@ -6,7 +6,7 @@
 namespace scenarios::judging {
 
 /// The longest time without work during the steps. The time for which the scenario held the application's
-/// requests or kept an instance down does not count. Unset if the history cannot show it.
+/// requests or kept all its instances down does not count. Unset if the history cannot show it.
 std::optional<Period> longest_stall(const Evidence& seen);
 
 /// The marks are sorted by time.
