@@ -316,6 +316,15 @@ private slots:
                            {{"acks=1", warning, "Set acks=all", [](Script& s) { s.process(0); }}});
     }
 
+    void a_loss_of_the_cluster_shows_a_record_only_if_the_comparison_is_valid() {
+        Script script;
+        script.process(0).missing(5).history.losses = {{1, "invoices", 0, 3, 0}};
+        VERIFY_CONTAINS(find_check(script, "no_loss").value().record, "offset 5");
+
+        script.history.other_writer = "shipping";
+        VERIFY_EMPTY(find_check(script, "no_loss").value().record);
+    }
+
     void a_missing_dead_letter_fails_only_if_it_was_rejected_and_passed_over() {
         Script start;
         start.history.application.dead_letter_topic = "dead";

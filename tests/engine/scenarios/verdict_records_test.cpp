@@ -231,6 +231,17 @@ private slots:
                  s.process(0).batch.topic = "audit";
                  truncate_log(with_acks(s, 1).write(0));
              }},
+            {"records of a topic that the application does not use",
+             {skipped_by_handler},
+             [](Script& s) { truncate_log(s.process(0), "audit").history.losses[0].committed = 2; }},
+            {"records of another topic that it writes", likely(weak_acks),
+             [](Script& s) {
+                 s.process(0).batch.topic = "audit";
+                 truncate_log(with_acks(s, 1).write(0), "audit");
+             }},
+            {"records of its input",
+             {weak_replication},
+             [](Script& s) { truncate_log(s.process(0), "orders").history.losses[0].committed = 2; }},
             {"committed records",
              {weak_replication},
              [](Script& s) { truncate_log(s.process(0)).history.losses[0].committed = 2; }},
@@ -243,6 +254,15 @@ private slots:
              {ignored_send_error},
              [](Script& s) { s.write(-1).refused(Error::invalid_record); }},
             {"acks=0", {weak_acks}, [](Script& s) { with_acks(s, 0).write(0); }},
+            {"acks=0 for a topic that is no output",
+             {unknown},
+             [](Script& s) {
+                 s.process(0).batch.topic = "audit";
+                 with_acks(s, 0).write(0);
+             }},
+            {"acks=0 without a known output",
+             {weak_acks},
+             [](Script& s) { with_acks(s, 0).write(0).history.application.output_topics.clear(); }},
             {"a service whose writes succeed", {early_reply}, [](Script& s) { s.write(0); }},
             {"a consumer whose writes succeed", {unknown}, [](Script& s) { s.process(0); }},
         };
@@ -320,6 +340,18 @@ private slots:
              {unfenced_zombie},
              [](Script& s) {
                  s.transaction(Txn::init).fetch(0).write(0).event(frozen).as(1).fetch(0).write(10);
+             }},
+            {"an instance that has just woken up",
+             {unfenced_zombie},
+             [](Script& s) {
+                 s.transaction(Txn::init).event(frozen).wait(60).as(1).fetch(0).write(0);
+                 s.as(0).event(thawed).fetch(0).write(10);
+             }},
+            {"a freeze that ended long before",
+             {unknown},
+             [](Script& s) {
+                 s.transaction(Txn::init).event(frozen).event(thawed).wait(60);
+                 s.fetch(0).write(0).restart().fetch(0).write(10);
              }},
             {"a frozen instance without transactions",
              {no_transactions},

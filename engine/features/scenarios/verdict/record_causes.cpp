@@ -20,10 +20,19 @@ bool commits_outside_transactions(const Evidence& seen) {
     return writes_in_transactions(seen) && std::ranges::any_of(seen.commits, is_plain);
 }
 
+/// If no output topic was named, any topic can be one.
+bool may_be_output(const Evidence& seen, const std::string& topic) {
+    return seen.history.application.output_topics.empty() || seen.is_output(topic);
+}
+
 /// With acks=0, the producer does not even learn that a write has failed.
+const Write* unacknowledged_output(const Evidence& seen) {
+    return first_of(seen.writes,
+                    [&](const Write& it) { return it->acks == 0 && may_be_output(seen, it->topic); });
+}
+
 Diagnosis cause_in_sending(const Evidence& seen, double time) {
-    if (const Write* blind = first_of(seen.writes, [](const Write& it) { return it->acks == 0; }))
-        return {Cause::weak_acks, time, blind->body->topic};
+    if (const Write* write = unacknowledged_output(seen)) return {Cause::weak_acks, time, write->body->topic};
     return likely(seen.writes.empty() ? Cause::skipped_by_handler : Cause::ignored_send_error, time);
 }
 
@@ -87,8 +96,8 @@ Diagnosis cause_of_drop(const Evidence& seen, const Fetch& fetch, double passed_
 
 Diagnosis cause_of_unplaced_loss(const Evidence& seen) {
     if (const Diagnosis jump = cause_of_any_jump(seen)) return jump;
-    const auto can_lose = [](const Write& it) { return is_rejected(it) || it->acks == 0; };
-    if (const Write* write = first_of(seen.writes, can_lose)) return cause_in_sending(seen, write->time());
+    if (const Write* write = unacknowledged_output(seen)) return cause_in_sending(seen, write->time());
+    if (const Write* write = first_of(seen.writes, is_rejected)) return cause_in_sending(seen, write->time());
     return {seen.fetches.empty() ? Cause::early_reply : Cause::unknown};
 }
 
@@ -105,11 +114,17 @@ const Fetch* repeated_fetch(const Evidence& seen, const std::optional<RecordPlac
     return nullptr;
 }
 
+/// Whether an instance was frozen at this time, or had just woken up.
+bool is_near_freeze(const Evidence& seen, double time) {
+    using enum InstanceEvent::Kind;
+    const InstanceEvent* freeze = seen.last_event(frozen, {0, time});
+    return freeze && !seen.last_event(thawed, {freeze->time, time - reaction_time}, freeze->instance);
+}
+
 Diagnosis cause_of_reprocessing(const Evidence& seen, const Violation& violation, const Fetch& again) {
     const double time = again.time();
     if (commits_outside_transactions(seen)) return {Cause::offsets_outside_transaction, time};
-    if (writes_in_transactions(seen) && seen.last_event(InstanceEvent::Kind::frozen, {0, time}))
-        return {Cause::unfenced_zombie, time};
+    if (writes_in_transactions(seen) && is_near_freeze(seen, time)) return {Cause::unfenced_zombie, time};
     if (const auto evictions = find_evictions(seen); !evictions.empty()) return evictions.front();
     if (const Diagnosis stale = cause_of_stale_offsets(seen)) return stale;
 
@@ -126,6 +141,27 @@ Diagnosis cause_of_reprocessing(const Evidence& seen, const Violation& violation
     return {};
 }
 
+Diagnosis cause_of_truncation(const History::Loss& loss) {
+    return {loss.committed > 0 ? Cause::weak_replication : Cause::weak_acks, loss.time, loss.topic};
+}
+
+/// A loss in another topic that the application writes, such as a changelog, may reach its output.
+Diagnosis cause_in_cluster(const Evidence& seen) {
+    Diagnosis indirect;
+    for (const History::Loss& loss : seen.history.losses) {
+        if (acknowledged_records(seen, loss) == 0) continue;
+        if (loss.topic == seen.history.application.input_topic || seen.is_output(loss.topic))
+            return cause_of_truncation(loss);
+
+        const bool is_written =
+            first_of(seen.writes, [&](const Write& it) { return it->topic == loss.topic; });
+        if (is_written && !indirect) indirect = cause_of_truncation(loss);
+    }
+
+    indirect.is_certain = false;
+    return indirect;
+}
+
 } // namespace
 
 std::int64_t acknowledged_records(const Evidence& seen, const History::Loss& loss) {
@@ -135,14 +171,13 @@ std::int64_t acknowledged_records(const Evidence& seen, const History::Loss& los
 
 Diagnosis cause_of_cluster_loss(const Evidence& seen) {
     for (const History::Loss& loss : seen.history.losses) {
-        if (acknowledged_records(seen, loss) > 0)
-            return {loss.committed > 0 ? Cause::weak_replication : Cause::weak_acks, loss.time, loss.topic};
+        if (acknowledged_records(seen, loss) > 0) return cause_of_truncation(loss);
     }
     return {};
 }
 
 Diagnosis cause_of_missing(const Evidence& seen, const Violation& violation) {
-    if (const Diagnosis loss = cause_of_cluster_loss(seen)) return loss;
+    if (const Diagnosis loss = cause_in_cluster(seen)) return loss;
     if (!violation.input) return cause_of_unplaced_loss(seen);
 
     const RecordPlace& input = *violation.input;
