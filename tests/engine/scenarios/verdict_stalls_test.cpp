@@ -149,8 +149,14 @@ private slots:
                  s.bad_record(Bad::corrupt, 5).fetch(0).wait(5).write(0);
                  at_second(6, s).commit(10).now = 6;
              }},
-            {"committed, and later inputs get no output",
-             {poison_record},
+            {"committed just before it exits", likely(poison_record),
+             [](Script& s) { s.bad_record(Bad::corrupt, 5).process(0); }},
+            {"committed just before it is denied",
+             {denied_request},
+             [](Script& s) {
+                 deny_request(s.bad_record(Bad::corrupt, 5).process(0), Operation::write, Resource::topic);
+             }},
+            {"committed, and later inputs get no output", likely(poison_record),
              [](Script& s) { commit_bad_record(s).history.steps.end = 4; }},
             {"committed among the last inputs",
              {},

@@ -113,12 +113,22 @@ const History::BadRecord* blocking_record(const Evidence& seen, double time) {
     return suspect;
 }
 
+/// After a commit, only the end of the work points at the record, and that can have another cause.
+Diagnosis cause_in_bad_record(const Evidence& seen, double time) {
+    const History::BadRecord* record = blocking_record(seen, time);
+    if (!record) return {};
+
+    const bool is_tombstone = record->kind == BadRecordStep::Kind::tombstone;
+    const Commit* commit = seen.commit_past(seen.place_of(*record));
+    return {.cause = is_tombstone ? Cause::tombstone : Cause::poison_record,
+            .time = record->time,
+            .is_certain = !commit || commit->time() > time};
+}
+
 /// The causes that end one application and stall another.
 Diagnosis find_obstacle(const Evidence& seen, const Suspects& suspects) {
-    if (const History::BadRecord* record = blocking_record(seen, suspects.period.end)) {
-        return {record->kind == BadRecordStep::Kind::tombstone ? Cause::tombstone : Cause::poison_record,
-                record->time};
-    }
+    const Diagnosis bad_record = cause_in_bad_record(seen, suspects.period.end);
+    if (bad_record && bad_record.is_certain) return bad_record;
 
     // The cluster can report a denial or an eviction after the client has noticed it.
     const double reported_by = suspects.period.end + reaction_time;
@@ -138,6 +148,9 @@ Diagnosis find_obstacle(const Evidence& seen, const Suspects& suspects) {
         return it->partition == expired->body->partition && it.time() > expired->time();
     };
     if (expired && !last_of(seen.fetches, resumes)) return {Cause::fatal_out_of_range, expired->time()};
+
+    // A handler that has died also stops polling, so the record comes before an eviction.
+    if (bad_record) return bad_record;
 
     const std::vector<Diagnosis> evictions = find_evictions(seen);
     const auto is_in_time = [&](const Diagnosis& it) { return it.time <= reported_by; };
