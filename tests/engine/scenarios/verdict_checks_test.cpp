@@ -411,6 +411,14 @@ private slots:
         VERIFY_NOT_CONTAINS(find_check(script, "no_loss").value().detail.english(), "authenticate");
     }
 
+    void an_exit_quotes_its_own_denial_and_not_a_later_one() {
+        Script script;
+        script.process(0).deny(api::RefusalCause::password_wrong).exit();
+        script.wait(100).deny(api::RefusalCause::acl_missing);
+
+        VERIFY_CONTAINS(find_check(script, "alive").value().detail.english(), "password_wrong");
+    }
+
     void a_denied_request_is_described_with_its_resource_and_principal() {
         Script script;
         script.process(0).deny(api::RefusalCause::acl_missing);

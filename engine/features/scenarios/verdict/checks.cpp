@@ -44,7 +44,7 @@ public:
         if (diagnosis_.time) result_.time = diagnosis_.time;
 
         if (is_one_of(diagnosis_, {Cause::refused_login, Cause::no_reauthentication, Cause::denied_request}))
-            result_.detail = Text::join({denial_text(seen_), result_.detail}, "\n");
+            result_.detail = Text::join({denial_text(seen_, diagnosis_.time), result_.detail}, "\n");
         if (is_one_of(diagnosis_, {Cause::poison_record, Cause::tombstone})) show_bad_record();
         return *this;
     }
@@ -427,8 +427,8 @@ bool was_forced_to_exit(const Evidence& seen, const InstanceEvent& exit) {
     return fenced && seen.history.application.instances == 1 && first_of(seen.history.instances, is_second);
 }
 
-Text denial_text(const Evidence& seen) {
-    const History::Denial* denial = lasting_denial(seen);
+Text denial_text(const Evidence& seen, std::optional<double> until) {
+    const History::Denial* denial = lasting_denial(seen, until);
     if (!denial) return {};
 
     const api::AccessRefused& event = denial->event;

@@ -11,6 +11,6 @@ std::vector<CheckResult> evaluate_checks(const Evidence& seen);
 
 /// See is_forced_exit() and lasting_denial_text() in verdict.h.
 bool was_forced_to_exit(const Evidence& seen, const InstanceEvent& exit);
-Text denial_text(const Evidence& seen);
+Text denial_text(const Evidence& seen, std::optional<double> until = {});
 
 } // namespace scenarios::judging
