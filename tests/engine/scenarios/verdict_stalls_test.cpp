@@ -156,6 +156,11 @@ private slots:
              [](Script& s) {
                  deny_request(s.bad_record(Bad::corrupt, 5).process(0), Operation::write, Resource::topic);
              }},
+            {"no commits, just before it is denied",
+             {denied_request},
+             [](Script& s) {
+                 deny_request(s.bad_record(Bad::corrupt, 5).fetch(0), Operation::write, Resource::topic);
+             }},
             {"committed, and later inputs get no output", likely(poison_record),
              [](Script& s) { commit_bad_record(s).history.steps.end = 4; }},
             {"committed among the last inputs",

@@ -87,6 +87,12 @@ Diagnosis cause_in_bootstrap(const Evidence& seen, const Suspects& suspects) {
     return likely(Cause::one_bootstrap_address, start->time);
 }
 
+/// Whether the application commits offsets, and had not committed this record at this time.
+bool is_uncommitted(const Evidence& seen, const History::BadRecord& record, double time) {
+    const Commit* commit = seen.commit_past(seen.place_of(record));
+    return commit ? commit->time() > time : !seen.commits.empty();
+}
+
 /// The bad record that the application had fetched and not got past at this time, or null.
 const History::BadRecord* blocking_record(const Evidence& seen, double time) {
     constexpr double drain_time = 3;
@@ -98,9 +104,8 @@ const History::BadRecord* blocking_record(const Evidence& seen, double time) {
         if (!is_unreadable(record) || !fetch) continue;
 
         // A recent record may only be waiting for the next periodic commit, so a later one is more suspect.
-        const Commit* commit = seen.commit_past(seen.place_of(record));
-        const bool is_uncommitted = commit ? commit->time() > time : !seen.commits.empty();
-        if (is_uncommitted && record.time < time - 2 * reaction_time) return &record;
+        const bool is_pending = is_uncommitted(seen, record, time);
+        if (is_pending && record.time < time - 2 * reaction_time) return &record;
 
         // An automatic commit can pass a record whose handler has died. The work then ends soon after the
         // fetch.
@@ -108,21 +113,21 @@ const History::BadRecord* blocking_record(const Evidence& seen, double time) {
         const bool has_more_input = std::min(afterwards.start, time) <= input_end;
         const bool has_continued =
             std::ranges::any_of(seen.work, [&](double it) { return afterwards.contains(it); });
-        if (is_uncommitted || (has_more_input && !has_continued)) suspect = &record;
+        if (is_pending || (has_more_input && !has_continued)) suspect = &record;
     }
     return suspect;
 }
 
-/// After a commit, only the end of the work points at the record, and that can have another cause.
+/// Unless a commit is missing, only the end of the work points at the record, and that can have another
+/// cause.
 Diagnosis cause_in_bad_record(const Evidence& seen, double time) {
     const History::BadRecord* record = blocking_record(seen, time);
     if (!record) return {};
 
     const bool is_tombstone = record->kind == BadRecordStep::Kind::tombstone;
-    const Commit* commit = seen.commit_past(seen.place_of(*record));
     return {.cause = is_tombstone ? Cause::tombstone : Cause::poison_record,
             .time = record->time,
-            .is_certain = !commit || commit->time() > time};
+            .is_certain = is_uncommitted(seen, *record, time)};
 }
 
 /// The causes that end one application and stall another.
