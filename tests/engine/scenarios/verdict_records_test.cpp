@@ -239,6 +239,12 @@ private slots:
                  s.process(0).batch.topic = "audit";
                  truncate_log(with_acks(s, 1).write(0), "audit");
              }},
+            {"the same, and a kill after an early commit",
+             {early_commit},
+             [](Script& s) {
+                 s.fetch(0).commit(10).batch.topic = "audit";
+                 truncate_log(with_acks(s, 1).write(0), "audit").restart();
+             }},
             {"records of its input",
              {weak_replication},
              [](Script& s) { truncate_log(s.process(0), "orders").history.losses[0].committed = 2; }},
@@ -353,6 +359,14 @@ private slots:
                  s.transaction(Txn::init).event(frozen).event(thawed).wait(60);
                  s.fetch(0).write(0).restart().fetch(0).write(10);
              }},
+            {"an instance that was killed while it was frozen",
+             {unknown},
+             [](Script& s) {
+                 s.transaction(Txn::init).fetch(0).write(0).event(frozen).restart().fetch(0).write(10);
+             }},
+            {"a fetch before the committed offset, long after a freeze",
+             {seek_back},
+             [](Script& s) { s.event(frozen).event(thawed).wait(60).process(0).fetch(0).write(10); }},
             {"a frozen instance without transactions",
              {no_transactions},
              [](Script& s) { s.fetch(0).write(0).event(frozen).as(1).fetch(0).write(10); }},

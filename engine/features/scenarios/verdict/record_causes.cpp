@@ -118,7 +118,12 @@ const Fetch* repeated_fetch(const Evidence& seen, const std::optional<RecordPlac
 bool is_near_freeze(const Evidence& seen, double time) {
     using enum InstanceEvent::Kind;
     const InstanceEvent* freeze = seen.last_event(frozen, {0, time});
-    return freeze && !seen.last_event(thawed, {freeze->time, time - reaction_time}, freeze->instance);
+    if (!freeze) return false;
+
+    const InstanceEvent* end = first_of(seen.history.instances, [&](const InstanceEvent& it) {
+        return it.instance == freeze->instance && it.time > freeze->time;
+    });
+    return !end || (end->kind == thawed ? time < end->time + reaction_time : time < end->time);
 }
 
 Diagnosis cause_of_reprocessing(const Evidence& seen, const Violation& violation, const Fetch& again) {
@@ -130,8 +135,7 @@ Diagnosis cause_of_reprocessing(const Evidence& seen, const Violation& violation
 
     // A fetch returns whole batches, so only one that ends before the commit proves a seek.
     const Commit* commit = seen.commit_past({again->topic, again->partition, again->next_offset - 1});
-    const bool was_frozen = seen.last_event(InstanceEvent::Kind::frozen, {0, time}) != nullptr;
-    if (violation.input && commit && commit->time() < again.sent() && !was_frozen)
+    if (violation.input && commit && commit->time() < again.sent() && !is_near_freeze(seen, time))
         return {Cause::seek_back, time};
 
     const ApplicationSpec& application = seen.history.application;
@@ -150,16 +154,31 @@ Diagnosis cause_in_cluster(const Evidence& seen) {
     Diagnosis indirect;
     for (const History::Loss& loss : seen.history.losses) {
         if (acknowledged_records(seen, loss) == 0) continue;
-        if (loss.topic == seen.history.application.input_topic || seen.is_output(loss.topic))
-            return cause_of_truncation(loss);
 
         const bool is_written =
             first_of(seen.writes, [&](const Write& it) { return it->topic == loss.topic; });
+        const bool is_output = is_written && may_be_output(seen, loss.topic);
+        if (is_output || loss.topic == seen.history.application.input_topic) return cause_of_truncation(loss);
         if (is_written && !indirect) indirect = cause_of_truncation(loss);
     }
 
     indirect.is_certain = false;
     return indirect;
+}
+
+Diagnosis cause_in_application(const Evidence& seen, const Violation& violation) {
+    if (!violation.input) return cause_of_unplaced_loss(seen);
+
+    const RecordPlace& input = *violation.input;
+    if (const Diagnosis jump = cause_of_jump(seen, input)) return jump;
+
+    const Commit* commit = seen.commit_past(input);
+    const Fetch* fetch = seen.last_fetch(input, commit ? commit->time() : seen.history.end);
+    if (commit && !fetch) return likely(Cause::commit_too_high, commit->time());
+    if (commit) return cause_of_drop(seen, *fetch, commit->sent());
+
+    // Without a commit, nothing shows that one came too early.
+    return !fetch || seen.end_of(*fetch) ? Diagnosis() : cause_of_drop(seen, *fetch, fetch->time());
 }
 
 } // namespace
@@ -177,19 +196,13 @@ Diagnosis cause_of_cluster_loss(const Evidence& seen) {
 }
 
 Diagnosis cause_of_missing(const Evidence& seen, const Violation& violation) {
-    if (const Diagnosis loss = cause_in_cluster(seen)) return loss;
-    if (!violation.input) return cause_of_unplaced_loss(seen);
+    const Diagnosis truncation = cause_in_cluster(seen);
+    if (truncation && truncation.is_certain) return truncation;
 
-    const RecordPlace& input = *violation.input;
-    if (const Diagnosis jump = cause_of_jump(seen, input)) return jump;
-
-    const Commit* commit = seen.commit_past(input);
-    const Fetch* fetch = seen.last_fetch(input, commit ? commit->time() : seen.history.end);
-    if (commit && !fetch) return likely(Cause::commit_too_high, commit->time());
-    if (commit) return cause_of_drop(seen, *fetch, commit->sent());
-
-    // Without a commit, nothing shows that one came too early.
-    return !fetch || seen.end_of(*fetch) ? Diagnosis() : cause_of_drop(seen, *fetch, fetch->time());
+    // The handler is blamed only for lack of another cause.
+    const Diagnosis own = cause_in_application(seen, violation);
+    const bool is_proven = own && own.is_certain && own.cause != Cause::skipped_by_handler;
+    return truncation && !is_proven ? truncation : own;
 }
 
 Diagnosis cause_of_retry(const Evidence& seen, const Violation& violation) {
