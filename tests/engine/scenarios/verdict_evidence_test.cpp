@@ -60,8 +60,8 @@ double end_of_first_fetcher(const Evidence& seen) {
 }
 
 double longest_stall_seconds(const Evidence& seen) {
-    const std::optional<Period> stall = judging::longest_stall(seen);
-    return stall ? stall->length() : absent;
+    const std::optional<judging::Stall> stall = judging::longest_stall(seen);
+    return stall ? stall->seconds : absent;
 }
 
 Labels chart_labels(const EvidenceRun& run, const std::vector<CheckResult>& checks = {}) {
@@ -273,16 +273,22 @@ private slots:
             start, longest_stall_seconds,
             {
                 {"no excuse", 50, [](EvidenceRun&) {}},
-                {"held requests", 15,
+                {"held requests", 20,
                  [](EvidenceRun& s) { s.history.interventions = {{Intervention::held_requests, {10, 40}}}; }},
+                {"held requests during a freeze", 20,
+                 [](EvidenceRun& s) {
+                     s.history.interventions = {{Intervention::held_requests, {10, 30}}};
+                     s.at(20).event(Event::frozen);
+                     s.at(40).event(Event::thawed);
+                 }},
                 {"a quota", 50,
                  [](EvidenceRun& s) { s.history.interventions = {{Intervention::quota, {10, 40}}}; }},
-                {"a deployment", 15,
+                {"a deployment", 20,
                  [](EvidenceRun& s) {
                      s.at(10).event(Event::stopped);
                      s.at(40).event(Event::started);
                  }},
-                {"a freeze", 15,
+                {"a freeze", 20,
                  [](EvidenceRun& s) {
                      s.at(10).event(Event::frozen);
                      s.at(40).event(Event::thawed);
@@ -298,7 +304,7 @@ private slots:
                      s.at(10).event(Event::stopped);
                      s.at(40).event(Event::started);
                  }},
-                {"a freeze while an extra instance runs", 43,
+                {"a freeze while an extra instance runs", 48,
                  [](EvidenceRun& s) {
                      s.at(10).event(Event::frozen);
                      s.at(12).as(1).event(Event::started);
@@ -310,14 +316,14 @@ private slots:
                      s.at(10).event(Event::exited);
                      s.at(40).event(Event::started);
                  }},
-                {"a kill after the other instance has exited", 15,
+                {"a kill after the other instance has exited", 20,
                  [](EvidenceRun& s) {
                      s.history.application.instances = 2;
                      s.at(8).as(1).event(Event::exited);
                      s.at(10).as(0).event(Event::killed);
                      s.at(40).event(Event::started);
                  }},
-                {"overlapping kills", 30,
+                {"overlapping kills", 45,
                  [](EvidenceRun& s) {
                      s.history.application.instances = 2;
                      s.at(10).event(Event::killed);

@@ -154,26 +154,40 @@ std::vector<Period> forced_pauses(const History& history) {
     }
 
     if (all_down_since) pauses.push_back({*all_down_since, history.end});
+    std::ranges::sort(pauses, {}, &Period::start);
     return pauses;
+}
+
+/// The length of a period outside the pauses, which are sorted by their start and can overlap.
+double seconds_outside(Period period, const std::vector<Period>& pauses) {
+    double seconds = period.length();
+    double reached = period.start;
+    for (const Period& pause : pauses) {
+        const Period excused{std::max(reached, pause.start), std::min(period.end, pause.end)};
+        if (excused.length() <= 0) continue;
+
+        seconds -= excused.length();
+        reached = excused.end;
+    }
+    return seconds;
 }
 
 } // namespace
 
-std::optional<Period> longest_stall(const Evidence& seen) {
+std::optional<Stall> longest_stall(const Evidence& seen) {
     const Period steps = seen.history.steps;
     if (seen.work.empty() || !seen.history.gaps.empty() || steps.length() <= 0) return {};
 
-    std::vector<Period> accounted = forced_pauses(seen.history);
-    for (const double time : seen.work) accounted.push_back({time, time});
-    accounted.push_back({steps.end, steps.end});
-    std::ranges::sort(accounted, {}, &Period::start);
+    std::vector<double> times{steps.start};
+    std::ranges::copy_if(seen.work, std::back_inserter(times), [&](double it) { return steps.contains(it); });
+    times.push_back(steps.end);
 
-    Period longest;
-    double reached = steps.start;
-    for (const Period& it : accounted) {
-        const Period idle{reached, std::min(it.start, steps.end)};
-        if (idle.length() > longest.length()) longest = idle;
-        reached = std::max(reached, it.end);
+    const std::vector<Period> pauses = forced_pauses(seen.history);
+    Stall longest;
+    for (std::size_t i = 1; i < times.size(); ++i) {
+        const Period idle{times[i - 1], times[i]};
+        const double seconds = seconds_outside(idle, pauses);
+        if (seconds > longest.seconds) longest = {idle, seconds};
     }
     return longest;
 }
@@ -201,8 +215,8 @@ std::vector<ChartMark> chart_marks(const Evidence& seen, const std::vector<Check
                              std::max(0.0, start_of(it)), it.time});
         }
     }
-    if (const auto idle = longest_stall(seen); idle && idle->length() > 1)
-        marks.push_back({stall, Text("Longest stall"), idle->start, idle->end});
+    if (const auto idle = longest_stall(seen); idle && idle->seconds > 1)
+        marks.push_back({stall, Text("Longest stall"), idle->period.start, idle->period.end});
 
     const bool has_lost_inputs = !classify_inputs(seen).lost.empty();
     for (const CheckResult& it : checks) {

@@ -5,9 +5,15 @@
 
 namespace scenarios::judging {
 
-/// The longest time without work during the steps. The time for which the scenario held the application's
-/// requests or kept all its instances down does not count. Unset if the history cannot show it.
-std::optional<Period> longest_stall(const Evidence& seen);
+/// A time in which no instance did any work.
+struct Stall {
+    Period period;
+    double seconds =
+        0; ///< Without the time for which the scenario held the requests or kept all instances down.
+};
+
+/// The longest stall during the steps. Unset if the history cannot show it.
+std::optional<Stall> longest_stall(const Evidence& seen);
 
 /// The marks are sorted by time.
 std::vector<ChartMark> chart_marks(const Evidence& seen, const std::vector<CheckResult>& checks);

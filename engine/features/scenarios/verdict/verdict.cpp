@@ -149,7 +149,7 @@ ScenarioResult judge(const History& history, ScenarioResult result) {
         }
     }
     result.marks = judging::chart_marks(seen, result.checks);
-    if (const auto stall = judging::longest_stall(seen)) result.longest_stall = stall->length();
+    if (const auto stall = judging::longest_stall(seen)) result.longest_stall = stall->seconds;
     return result;
 }
 
