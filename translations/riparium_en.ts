@@ -118,10 +118,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The cluster lost %n acknowledged records.</source>
+        <source>The cluster lost %n acknowledged records of %1.</source>
         <translation>
-            <numerusform>The cluster lost %n acknowledged record.</numerusform>
-            <numerusform>The cluster lost %n acknowledged records.</numerusform>
+            <numerusform>The cluster lost %n acknowledged record of %1.</numerusform>
+            <numerusform>The cluster lost %n acknowledged records of %1.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -5457,9 +5457,9 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
         </translation>
     </message>
     <message numerus="yes">
-        <source>The cluster lost %n acknowledged records.</source>
+        <source>The cluster lost %n acknowledged records of %1.</source>
         <translation>
-            <numerusform>Cluster đã mất %n bản ghi đã được xác nhận.</numerusform>
+            <numerusform>Cluster đã mất %n bản ghi đã được xác nhận của %1.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

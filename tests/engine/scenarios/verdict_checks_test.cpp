@@ -325,6 +325,16 @@ private slots:
         VERIFY_EMPTY(find_check(script, "no_loss").value().record);
     }
 
+    void a_loss_in_another_topic_names_it_and_leaves_the_missing_record_to_its_own_check() {
+        Script script;
+        script.fetch(0).commit(10).batch.topic = "audit";
+        script.write(0).restart().missing(5).history.losses = {{1, "audit", 0, 3, 0}, {1, "audit", 1, 1, 0}};
+
+        const CheckResult loss = find_check(script, "no_loss").value();
+        QCOMPARE(loss.detail.english(), "The cluster lost 4 acknowledged records of audit.");
+        VERIFY_EMPTY(loss.record);
+    }
+
     void a_missing_dead_letter_fails_only_if_it_was_rejected_and_passed_over() {
         Script start;
         start.history.application.dead_letter_topic = "dead";

@@ -8,7 +8,7 @@
 #include "features/scenarios/verdict/record_trace.h"
 #include "features/scenarios/verdict/stall_causes.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace scenarios::judging {
 
@@ -185,18 +185,34 @@ Check check_availability(const Evidence& seen) {
         .because({Cause::no_spare_replica, {}, topic});
 }
 
+/// The first missing input, if the cluster's loss explains it.
+const Violation* truncated_input(const Evidence& seen) {
+    const Findings* found = valid_findings(seen.history);
+    if (!found || found->missing.samples.empty()) return nullptr;
+
+    const Violation& first = found->missing.samples.front();
+    const Diagnosis cause = cause_of_missing(seen, first);
+    return is_one_of(cause, {Cause::weak_acks, Cause::weak_replication}) ? &first : nullptr;
+}
+
 Check check_loss(const Evidence& seen) {
     Check check(seen, "no_loss", Text("Durability"));
     std::int64_t lost = 0;
-    for (const History::Loss& loss : seen.history.losses) lost += acknowledged_records(seen, loss);
+    std::set<std::string> topics;
+    for (const History::Loss& loss : seen.history.losses) {
+        const std::int64_t records = acknowledged_records(seen, loss);
+        lost += records;
+        if (records > 0) topics.insert(loss.topic);
+    }
 
     if (lost > 0) {
-        check
-            .set(State::failed, Text::plural(lost, "The cluster lost %n acknowledged record.",
-                                             "The cluster lost %n acknowledged records."))
-            .because(cause_of_cluster_loss(seen));
-        const Findings* found = valid_findings(seen.history);
-        return found ? check.showing(found->missing) : check;
+        const Text detail = Text::plural(lost, "The cluster lost %n acknowledged record of %1.",
+                                         "The cluster lost %n acknowledged records of %1.",
+                                         fmt::format("{}", fmt::join(topics, ", ")));
+        check.set(State::failed, detail).because(cause_of_cluster_loss(seen));
+
+        const Violation* input = truncated_input(seen);
+        return input ? check.showing(*input) : check;
     }
 
     const Write* weak = first_of(seen.writes, [](const Write& it) { return it->acks != -1; });
