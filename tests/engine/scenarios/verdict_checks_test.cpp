@@ -429,6 +429,13 @@ private slots:
         VERIFY_CONTAINS(find_check(script, "alive").value().detail.english(), "password_wrong");
     }
 
+    void an_exit_quotes_a_denial_that_ends_after_the_restart() {
+        Script script;
+        script.process(0).deny(api::RefusalCause::password_wrong).restart(exited).wait(5).process(10);
+
+        VERIFY_CONTAINS(find_check(script, "alive").value().detail.english(), "password_wrong");
+    }
+
     void a_denied_request_is_described_with_its_resource_and_principal() {
         Script script;
         script.process(0).deny(api::RefusalCause::acl_missing);

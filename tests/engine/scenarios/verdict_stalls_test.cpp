@@ -177,6 +177,14 @@ private slots:
         });
     }
 
+    void a_denied_write_is_no_temporary_error() {
+        verify_exits({
+            {"after a successful write",
+             {},
+             [](Script& s) { s.write(0).write(-1).refused(Error::topic_authorization_failed); }},
+        });
+    }
+
     void a_denial_counts_only_if_it_blocks_the_records_of_the_application() {
         verify_stalls({
             {"a read",

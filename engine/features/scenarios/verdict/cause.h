@@ -2,6 +2,8 @@
 // Why a check failed. A cause follows from what the clients did, never from the name of a scenario or a step.
 // Values; any thread. Source: decision 0177.
 
+#include "api/events/security_events.h"
+
 #include <optional>
 #include <string>
 
@@ -70,9 +72,10 @@ enum class Cause {
 
 struct Diagnosis {
     Cause cause = Cause::unknown;
-    std::optional<double> time{}; ///< The time of the evidence.
-    std::string topic{};          ///< Set if the topic's settings matter.
-    bool is_certain = true;       ///< False if the evidence is only that two things coincided.
+    std::optional<double> time{};               ///< The time of the evidence.
+    std::string topic{};                        ///< Set if the topic's settings matter.
+    bool is_certain = true;                     ///< False if the evidence is only that two things coincided.
+    const api::AccessRefused* denial = nullptr; ///< The evidence in the history, if it is a denial.
 
     explicit operator bool() const { return cause != Cause::unknown; }
 };

@@ -43,8 +43,8 @@ public:
         result_.advice = advise(seen_, diagnosis_);
         if (diagnosis_.time) result_.time = diagnosis_.time;
 
-        if (is_one_of(diagnosis_, {Cause::refused_login, Cause::no_reauthentication, Cause::denied_request}))
-            result_.detail = Text::join({denial_text(seen_, diagnosis_.time), result_.detail}, "\n");
+        if (diagnosis_.denial)
+            result_.detail = Text::join({denial_text(*diagnosis_.denial), result_.detail}, "\n");
         if (is_one_of(diagnosis_, {Cause::poison_record, Cause::tombstone})) show_bad_record();
         return *this;
     }
@@ -443,11 +443,7 @@ bool was_forced_to_exit(const Evidence& seen, const InstanceEvent& exit) {
     return fenced && seen.history.application.instances == 1 && first_of(seen.history.instances, is_second);
 }
 
-Text denial_text(const Evidence& seen, std::optional<double> until) {
-    const History::Denial* denial = lasting_denial(seen, until);
-    if (!denial) return {};
-
-    const api::AccessRefused& event = denial->event;
+Text denial_text(const api::AccessRefused& event) {
     const Text cause =
         Text::join({Text::verbatim(api::json_name(event.cause)), Text::verbatim(event.detail)}, "; ");
     if (!event.resource) return Text("The client %1 fails to authenticate (%2).", event.client_id, cause);

@@ -9,8 +9,8 @@ namespace scenarios::judging {
 /// Returns the checks that the scenario has turned on and that apply.
 std::vector<CheckResult> evaluate_checks(const Evidence& seen);
 
-/// See is_forced_exit() and lasting_denial_text() in verdict.h.
+/// See is_forced_exit() in verdict.h.
 bool was_forced_to_exit(const Evidence& seen, const InstanceEvent& exit);
-Text denial_text(const Evidence& seen, std::optional<double> until = {});
+Text denial_text(const api::AccessRefused& event);
 
 } // namespace scenarios::judging

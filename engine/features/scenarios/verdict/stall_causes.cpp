@@ -40,20 +40,25 @@ bool is_of_application(const Evidence& seen, const History::Denial& denial) {
 }
 
 /// Fetches go on after a denied commit or write, so only the denied kind of request shows a recovery.
-bool has_recovered(const Evidence& seen, const History::Denial& denial) {
-    const auto is_later = [&](const SeenAction& it) { return it.time() > denial.time && it.succeeded(); };
+bool has_recovered(const Evidence& seen, const History::Denial& denial, double until) {
+    const auto is_later = [&](double time) { return denial.time < time && time <= until; };
+    const auto succeeds = [&](const SeenAction& it) { return is_later(it.time()) && it.succeeded(); };
+
     if (denial.event.resource && denial.event.resource->kind == api::ResourceKind::group)
-        return last_of(seen.commits, is_later) != nullptr;
-    if (denial.event.operation == api::Operation::write) return last_of(seen.writes, is_later) != nullptr;
-    return seen.has_worked_after(denial.time);
+        return last_of(seen.commits, succeeds) != nullptr;
+    if (denial.event.operation == api::Operation::write) return last_of(seen.writes, succeeds) != nullptr;
+    return last_of(seen.work, is_later) != nullptr;
 }
 
-Diagnosis cause_in_access(const Evidence& seen, double until) {
-    const History::Denial* denial = lasting_denial(seen, until);
+Diagnosis cause_in_access(const Evidence& seen, double time) {
+    const History::Denial* denial = lasting_denial(seen, time);
     if (!denial) return {};
+
+    Diagnosis diagnosis{denial->event.operation ? Cause::denied_request : Cause::refused_login, denial->time};
     if (denial->event.cause == api::RefusalCause::login_expired)
-        return likely(Cause::no_reauthentication, denial->time);
-    return {denial->event.operation ? Cause::denied_request : Cause::refused_login, denial->time};
+        diagnosis = likely(Cause::no_reauthentication, denial->time);
+    diagnosis.denial = &denial->event;
+    return diagnosis;
 }
 
 Diagnosis cause_in_fencing(const Evidence& seen, const Suspects& suspects) {
@@ -135,9 +140,7 @@ Diagnosis find_obstacle(const Evidence& seen, const Suspects& suspects) {
     const Diagnosis bad_record = cause_in_bad_record(seen, suspects.period.end);
     if (bad_record && bad_record.is_certain) return bad_record;
 
-    // The cluster can report a denial or an eviction after the client has noticed it.
-    const double reported_by = suspects.period.end + reaction_time;
-    if (const Diagnosis access = cause_in_access(seen, reported_by)) return access;
+    if (const Diagnosis access = cause_in_access(seen, suspects.period.end)) return access;
     if (const Diagnosis fencing = cause_in_fencing(seen, suspects)) return fencing;
 
     const Write* refused = last_of(seen.failed_writes, [&](const Write& it) {
@@ -157,6 +160,8 @@ Diagnosis find_obstacle(const Evidence& seen, const Suspects& suspects) {
     // A handler that has died also stops polling, so the record comes before an eviction.
     if (bad_record) return bad_record;
 
+    // The cluster can report an eviction after the client has noticed it.
+    const double reported_by = suspects.period.end + reaction_time;
     const std::vector<Diagnosis> evictions = find_evictions(seen);
     const auto is_in_time = [&](const Diagnosis& it) { return it.time <= reported_by; };
     if (const Diagnosis* eviction = last_of(evictions, is_in_time)) return *eviction;
@@ -208,11 +213,15 @@ bool lacks_spare_replica(const Evidence& seen, const std::string& topic) {
            found->second.replication_factor <= found->second.min_insync_replicas;
 }
 
-const History::Denial* lasting_denial(const Evidence& seen, std::optional<double> until) {
+const History::Denial* lasting_denial(const Evidence& seen, double time) {
     const History::Denial* expired_session = nullptr;
     for (auto it = seen.history.denials.rbegin(); it != seen.history.denials.rend(); ++it) {
-        if (until && it->time > *until) continue;
-        if (!blocks_records(it->event) || !is_of_application(seen, *it) || has_recovered(seen, *it)) continue;
+        if (it->time > time + reaction_time) continue;
+        if (!blocks_records(it->event) || !is_of_application(seen, *it)) continue;
+
+        // The cluster can report a denial after the client has noticed it. Such a late one must last.
+        const bool is_late = it->time > time;
+        if (has_recovered(seen, *it, is_late ? seen.history.end : time)) continue;
 
         // Sessions also expire when new logins are refused, and the refusal is the more specific cause.
         if (it->event.cause != api::RefusalCause::login_expired) return &*it;
@@ -227,7 +236,9 @@ Diagnosis cause_of_exit(const Evidence& seen, std::optional<int> instance, doubl
 
     const Commit* commit = last_of(
         seen.failed_commits, [&](const Commit& it) { return it.error != ErrorCode::none && suspects(it); });
-    const Write* write = last_of(seen.failed_writes, suspects);
+    const Write* write = last_of(seen.failed_writes, [&](const Write& it) {
+        return it.error != ErrorCode::topic_authorization_failed && suspects(it);
+    });
     if (commit && (!write || write->time() < commit->time()))
         return likely(Cause::fatal_commit_error, commit->time());
     if (write) return likely(Cause::fatal_temporary_error, time);

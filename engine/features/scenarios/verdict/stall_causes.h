@@ -4,6 +4,8 @@
 #include "features/scenarios/verdict/cause.h"
 #include "features/scenarios/verdict/evidence.h"
 
+#include <limits>
+
 namespace scenarios::judging {
 
 /// Without an instance, the requests of all count.
@@ -13,9 +15,10 @@ Diagnosis cause_of_stall(const Evidence& seen, const History::Wait& wait);
 /// The same for the end of the run.
 Diagnosis cause_of_lag(const Evidence& seen);
 
-/// The last refused login or denied request up to a time. It is null if the application has recovered from
-/// it.
-const History::Denial* lasting_denial(const Evidence& seen, std::optional<double> until = {});
+/// The last refused login or denied request that the application had not recovered from at this time, or
+/// null.
+const History::Denial* lasting_denial(const Evidence& seen,
+                                      double time = std::numeric_limits<double>::infinity());
 /// Whether writes with acks=all fail as soon as one replica is down.
 bool lacks_spare_replica(const Evidence& seen, const std::string& topic);
 

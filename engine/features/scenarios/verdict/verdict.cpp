@@ -3,6 +3,7 @@
 #include "features/scenarios/verdict/checks.h"
 #include "features/scenarios/verdict/inputs.h"
 #include "features/scenarios/verdict/marks.h"
+#include "features/scenarios/verdict/stall_causes.h"
 
 namespace scenarios {
 
@@ -162,7 +163,8 @@ bool has_pending_inputs(const History& history) {
 }
 
 Text lasting_denial_text(const History& history) {
-    return judging::denial_text(judging::Evidence(history));
+    const History::Denial* denial = judging::lasting_denial(judging::Evidence(history));
+    return denial ? judging::denial_text(denial->event) : Text();
 }
 
 } // namespace scenarios
