@@ -239,11 +239,14 @@ private slots:
                  s.process(0).batch.topic = "audit";
                  truncate_log(with_acks(s, 1).write(0), "audit");
              }},
-            {"the same, and a kill after an early commit",
-             {early_commit},
+            {"the same, and a kill after an early commit", likely(early_commit),
              [](Script& s) {
                  s.fetch(0).commit(10).batch.topic = "audit";
                  truncate_log(with_acks(s, 1).write(0), "audit").restart();
+             }},
+            {"records of a topic that a database sink writes", likely(weak_acks),
+             [](Script& s) {
+                 truncate_log(with_acks(s, 1).process(0)).history.application.output_topics.clear();
              }},
             {"records of its input",
              {weak_replication},

@@ -154,11 +154,11 @@ Diagnosis cause_in_cluster(const Evidence& seen) {
     Diagnosis indirect;
     for (const History::Loss& loss : seen.history.losses) {
         if (acknowledged_records(seen, loss) == 0) continue;
+        if (loss.topic == seen.history.application.input_topic || seen.is_output(loss.topic))
+            return cause_of_truncation(loss);
 
         const bool is_written =
             first_of(seen.writes, [&](const Write& it) { return it->topic == loss.topic; });
-        const bool is_output = is_written && may_be_output(seen, loss.topic);
-        if (is_output || loss.topic == seen.history.application.input_topic) return cause_of_truncation(loss);
         if (is_written && !indirect) indirect = cause_of_truncation(loss);
     }
 
@@ -199,10 +199,13 @@ Diagnosis cause_of_missing(const Evidence& seen, const Violation& violation) {
     const Diagnosis truncation = cause_in_cluster(seen);
     if (truncation && truncation.is_certain) return truncation;
 
-    // The handler is blamed only for lack of another cause.
-    const Diagnosis own = cause_in_application(seen, violation);
-    const bool is_proven = own && own.is_certain && own.cause != Cause::skipped_by_handler;
-    return truncation && !is_proven ? truncation : own;
+    Diagnosis own = cause_in_application(seen, violation);
+    if (!truncation) return own;
+
+    // Either can be the cause. The handler is blamed only for lack of another.
+    const bool has_evidence = own && own.is_certain && own.cause != Cause::skipped_by_handler;
+    own.is_certain = false;
+    return has_evidence ? own : truncation;
 }
 
 Diagnosis cause_of_retry(const Evidence& seen, const Violation& violation) {
