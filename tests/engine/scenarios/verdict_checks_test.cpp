@@ -333,6 +333,10 @@ private slots:
         const CheckResult loss = find_check(script, "no_loss").value();
         QCOMPARE(loss.detail.english(), "The cluster lost 4 acknowledged records of audit.");
         VERIFY_EMPTY(loss.record);
+
+        script.batch = {.topic = "invoices", .acks = 0};
+        script.write(-1).refused(kafka::ErrorCode::invalid_record).history.instances.clear();
+        VERIFY_EMPTY(find_check(script, "no_loss").value().record);
     }
 
     void a_missing_dead_letter_fails_only_if_it_was_rejected_and_passed_over() {

@@ -185,14 +185,13 @@ Check check_availability(const Evidence& seen) {
         .because({Cause::no_spare_replica, {}, topic});
 }
 
-/// The first missing input, if the cluster's loss explains it.
-const Violation* truncated_input(const Evidence& seen) {
+/// The first missing input, if the loss in one of these topics explains it.
+const Violation* truncated_input(const Evidence& seen, const std::set<std::string>& topics) {
     const Findings* found = valid_findings(seen.history);
     if (!found || found->missing.samples.empty()) return nullptr;
 
     const Violation& first = found->missing.samples.front();
-    const Diagnosis cause = cause_of_missing(seen, first);
-    return is_one_of(cause, {Cause::weak_acks, Cause::weak_replication}) ? &first : nullptr;
+    return topics.contains(cause_of_missing(seen, first).topic) ? &first : nullptr;
 }
 
 Check check_loss(const Evidence& seen) {
@@ -211,7 +210,7 @@ Check check_loss(const Evidence& seen) {
                                          fmt::format("{}", fmt::join(topics, ", ")));
         check.set(State::failed, detail).because(cause_of_cluster_loss(seen));
 
-        const Violation* input = truncated_input(seen);
+        const Violation* input = truncated_input(seen, topics);
         return input ? check.showing(*input) : check;
     }
 
