@@ -428,7 +428,7 @@ private slots:
     void an_exit_quotes_its_own_denial_and_not_a_later_one() {
         Script script;
         script.process(0).deny(api::RefusalCause::password_wrong).exit();
-        script.wait(100).deny(api::RefusalCause::acl_missing);
+        script.wait(5).deny(api::RefusalCause::acl_missing);
 
         VERIFY_CONTAINS(find_check(script, "alive").value().detail.english(), "password_wrong");
     }

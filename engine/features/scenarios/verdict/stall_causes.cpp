@@ -214,6 +214,7 @@ bool lacks_spare_replica(const Evidence& seen, const std::string& topic) {
 }
 
 const History::Denial* lasting_denial(const Evidence& seen, double time) {
+    const History::Denial* late = nullptr;
     const History::Denial* expired_session = nullptr;
     for (auto it = seen.history.denials.rbegin(); it != seen.history.denials.rend(); ++it) {
         if (it->time > time + reaction_time) continue;
@@ -224,10 +225,14 @@ const History::Denial* lasting_denial(const Evidence& seen, double time) {
         if (has_recovered(seen, *it, is_late ? seen.history.end : time)) continue;
 
         // Sessions also expire when new logins are refused, and the refusal is the more specific cause.
-        if (it->event.cause != api::RefusalCause::login_expired) return &*it;
-        expired_session = &*it;
+        if (it->event.cause == api::RefusalCause::login_expired)
+            expired_session = &*it;
+        else if (is_late)
+            late = &*it;
+        else
+            return &*it;
     }
-    return expired_session;
+    return late ? late : expired_session;
 }
 
 Diagnosis cause_of_exit(const Evidence& seen, std::optional<int> instance, double time) {
