@@ -2,6 +2,7 @@
 #pragma once
 
 #include "api/commands/record_commands.h"
+#include "base/uuid.h"
 
 #include <QObject>
 #include <QSet>
