@@ -5,7 +5,8 @@ Unity builds can hide a missing include. This script syntax-checks each file wit
 preset, which has no unity batches, and without that preset's precompiled headers.
 
 To save time, files with similar includes share a precompiled header. It contains only headers that all of
-them include, so it cannot hide a missing include.
+them include, but it changes their order. So it can hide that a header relies on one that its source includes
+later. Only a build of `dev` finds that.
 """
 
 import collections
