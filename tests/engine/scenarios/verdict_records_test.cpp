@@ -248,6 +248,12 @@ private slots:
              [](Script& s) {
                  truncate_log(with_acks(s, 1).process(0)).history.application.output_topics.clear();
              }},
+            {"the same after a failed write to that topic", likely(early_commit),
+             [](Script& s) {
+                 s.fetch(0).batch.topic = "audit";
+                 fail_write(with_acks(s, 1)).write(0).commit(10);
+                 truncate_log(s, "audit").restart();
+             }},
             {"records of its input",
              {weak_replication},
              [](Script& s) { truncate_log(s.process(0), "orders").history.losses[0].committed = 2; }},

@@ -36,9 +36,11 @@ Diagnosis cause_in_sending(const Evidence& seen, double time) {
     return likely(seen.writes.empty() ? Cause::skipped_by_handler : Cause::ignored_send_error, time);
 }
 
-/// A failed write that its process never sent again, although it went on writing to that partition.
+/// A failed output that its process never sent again, although it went on writing to that partition.
 const Write* abandoned_write(const Evidence& seen, std::int32_t process, Period period) {
-    const Write* failed = seen.failed_write(process, period);
+    const Write* failed = first_of(seen.failed_writes, [&](const Write& it) {
+        return it.process() == process && period.contains(it.sent()) && may_be_output(seen, it->topic);
+    });
     if (!failed) return nullptr;
 
     bool has_continued = false;
