@@ -8,8 +8,8 @@ namespace scenarios::judging {
 /// A time in which no instance did any work.
 struct Stall {
     Period period;
-    double seconds =
-        0; ///< Without the time for which the scenario held the requests or kept all instances down.
+    /// Without the time for which the scenario held the requests or kept all instances down.
+    double seconds = 0;
 };
 
 /// The longest stall during the steps. Unset if the history cannot show it.
