@@ -64,6 +64,11 @@ Script& truncate_log(Script& s, const std::string& topic = "invoices") {
     return s.wait();
 }
 
+/// The consumer does not poll for longer than its interval, leaves its group and joins again.
+Script& evict(Script& s) {
+    return s.wait(10).leave().join();
+}
+
 struct CauseCase {
     const char* name;
     Diagnosis expected;
@@ -155,6 +160,19 @@ private slots:
             {"long before the fetch",
              {skipped_by_handler},
              [](Script& s) { s.write(-1).refused(Error::invalid_record).wait(10).process(0); }},
+        });
+    }
+
+    void acks_0_is_certain_only_for_a_named_output_topic() {
+        verify_loss_causes({
+            {"an output topic",
+             {weak_acks},
+             [](Script& s) { with_acks(s, 0).fetch(0).broker_down(5).write(0).commit(10); }},
+            {"a topic that a database sink writes", likely(weak_acks),
+             [](Script& s) {
+                 s.history.application.output_topics.clear();
+                 with_acks(s, 0).fetch(0).broker_down(5).write(0).commit(10);
+             }},
         });
     }
 
@@ -382,9 +400,6 @@ private slots:
             {"transactions without a frozen instance",
              {unknown},
              [](Script& s) { s.transaction(Txn::init).fetch(0).write(0).restart().fetch(0).write(10); }},
-            {"an eviction",
-             {poll_interval_exceeded},
-             [](Script& s) { s.fetch(0).write(0).wait(10).leave().join().fetch(0).write(10); }},
             {"a fetch before the committed offset",
              {seek_back},
              [](Script& s) { s.process(0).fetch(0).write(10); }},
@@ -394,6 +409,32 @@ private slots:
             {"no output topic",
              {non_idempotent_sink},
              [](Script& s) { s.fetch(0).restart().fetch(0).history.application.output_topics.clear(); }},
+        });
+    }
+
+    void an_eviction_explains_a_copy_only_between_the_two_fetches() {
+        verify_duplicate_causes({
+            {"between them",
+             {poll_interval_exceeded},
+             [](Script& s) { evict(s.fetch(0).write(0)).fetch(0).write(10); }},
+            {"before the first",
+             {no_transactions},
+             [](Script& s) { evict(s).wait(5).fetch(0).write(0).restart().fetch(0).write(10); }},
+            {"after the second",
+             {no_transactions},
+             [](Script& s) { evict(s.fetch(0).write(0).restart().fetch(0).write(10).wait(60)); }},
+            {"between them, and so is a kill", likely(poll_interval_exceeded),
+             [](Script& s) { evict(s.fetch(0).write(0)).wait(5).restart().fetch(0).write(10); }},
+        });
+    }
+
+    void a_commit_that_goes_back_is_certain_only_between_the_two_fetches() {
+        verify_duplicate_causes({
+            {"between them",
+             {commit_backwards},
+             [](Script& s) { s.process(0).commit(0).restart().fetch(0).write(10); }},
+            {"before the first", likely(commit_backwards),
+             [](Script& s) { s.commit(3).commit(0).fetch(0).write(0).restart().fetch(0).write(10); }},
         });
     }
 

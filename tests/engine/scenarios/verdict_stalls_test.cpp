@@ -364,6 +364,14 @@ private slots:
         });
     }
 
+    void an_eviction_long_before_an_exit_is_only_its_likely_cause() {
+        verify_exits({
+            {"just before", {poll_interval_exceeded}, [](Script& s) { s.wait(10).leave().join(); }},
+            {"long before", likely(poll_interval_exceeded),
+             [](Script& s) { s.wait(10).leave().join().wait(100).process(0); }},
+        });
+    }
+
     void an_application_is_too_slow_only_if_it_advances_in_the_second_half_of_the_wait() {
         verify_stalls({
             {"a late commit", {too_slow}, [](Script& s) { s.process(0).wait(50).process(10); }},

@@ -32,7 +32,10 @@ const Write* unacknowledged_output(const Evidence& seen) {
 }
 
 Diagnosis cause_in_sending(const Evidence& seen, double time) {
-    if (const Write* write = unacknowledged_output(seen)) return {Cause::weak_acks, time, write->body->topic};
+    if (const Write* write = unacknowledged_output(seen)) {
+        const std::string& topic = write->body->topic;
+        return {.cause = Cause::weak_acks, .time = time, .topic = topic, .is_certain = seen.is_output(topic)};
+    }
     return likely(seen.writes.empty() ? Cause::skipped_by_handler : Cause::ignored_send_error, time);
 }
 
@@ -128,12 +131,35 @@ bool is_near_freeze(const Evidence& seen, double time) {
     return !end || (end->kind == thawed ? time < end->time + reaction_time : time < end->time);
 }
 
+/// An eviction or a wrong offset makes a group read a record again only if it comes between the two fetches.
+Diagnosis cause_in_group(const Evidence& seen, const RecordPlace& input, const Fetch& again) {
+    const Fetch* first = first_of(seen.fetches, [&](const Fetch& it) { return delivers(it, input); });
+    if (!first) first = &again;
+
+    // The cluster can report an eviction after the client has noticed it.
+    const Period between{first->time(), again.time() + reaction_time};
+    const auto is_between = [&](const Diagnosis& it) { return !it.time || between.contains(*it.time); };
+
+    const std::vector<Diagnosis> evictions = find_evictions(seen);
+    if (const Diagnosis* found = first_of(evictions, is_between)) {
+        // The end of the first process explains the second fetch just as well.
+        const InstanceEvent* end = seen.end_of(*first);
+        return end && end->time < again.time() ? likely(found->cause, found->time) : *found;
+    }
+
+    Diagnosis stale = cause_of_stale_offsets(seen);
+    stale.is_certain = is_between(stale);
+    return stale;
+}
+
 Diagnosis cause_of_reprocessing(const Evidence& seen, const Violation& violation, const Fetch& again) {
     const double time = again.time();
     if (commits_outside_transactions(seen)) return {Cause::offsets_outside_transaction, time};
     if (writes_in_transactions(seen) && is_near_freeze(seen, time)) return {Cause::unfenced_zombie, time};
-    if (const auto evictions = find_evictions(seen); !evictions.empty()) return evictions.front();
-    if (const Diagnosis stale = cause_of_stale_offsets(seen)) return stale;
+
+    const RecordPlace first_repeated{again->topic, again->partition, again->first_offset};
+    if (const Diagnosis found = cause_in_group(seen, violation.input.value_or(first_repeated), again))
+        return found;
 
     // A fetch returns whole batches, so only one that ends before the commit proves a seek.
     const Commit* commit = seen.commit_past({again->topic, again->partition, again->next_offset - 1});

@@ -164,7 +164,8 @@ Diagnosis find_obstacle(const Evidence& seen, const Suspects& suspects) {
     const double reported_by = suspects.period.end + reaction_time;
     const std::vector<Diagnosis> evictions = find_evictions(seen);
     const auto is_in_time = [&](const Diagnosis& it) { return it.time <= reported_by; };
-    if (const Diagnosis* eviction = last_of(evictions, is_in_time)) return *eviction;
+    if (const Diagnosis* eviction = last_of(evictions, is_in_time))
+        return eviction->time < suspects.period.start ? likely(eviction->cause, eviction->time) : *eviction;
     if (const Diagnosis eviction = find_fatal_eviction(seen, suspects.instance, suspects.period.end))
         return eviction;
     return cause_in_bootstrap(seen, suspects);
