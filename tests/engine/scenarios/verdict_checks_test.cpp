@@ -401,6 +401,16 @@ private slots:
             });
     }
 
+    void the_evictions_of_a_minute_explain_its_rebalances() {
+        Script script;
+        script.history.checks.max_rebalances = 1;
+        poll_too_late(poll_too_late(script.wait(20)).rebalance()).rebalance().wait(60);
+
+        const std::string advice = find_check(script, "rebalances").value().advice.english();
+        VERIFY_CONTAINS(advice, "max.poll.interval.ms");
+        VERIFY_NOT_CONTAINS(advice, "not proven");
+    }
+
     void a_check_names_the_first_bad_record() {
         Script poisoned;
         poisoned.bad_record(corrupt, 5).fetch(0).exit();

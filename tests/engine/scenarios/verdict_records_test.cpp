@@ -412,15 +412,21 @@ private slots:
         });
     }
 
-    void an_eviction_explains_a_copy_only_between_the_two_fetches() {
+    void an_eviction_explains_a_copy_only_near_its_fetches() {
         verify_duplicate_causes({
             {"between them",
              {poll_interval_exceeded},
              [](Script& s) { evict(s.fetch(0).write(0)).fetch(0).write(10); }},
-            {"before the first",
+            {"of a consumer that goes on after another has committed",
+             {poll_interval_exceeded},
+             [](Script& s) { evict(s).as(1).process(0).as(0).fetch(0).write(10); }},
+            {"after a fetch that was discarded",
+             {poll_interval_exceeded},
+             [](Script& s) { evict(s.fetch(0).fetch(0).write(0).wait(30)).fetch(0).write(10); }},
+            {"long before the first",
              {no_transactions},
-             [](Script& s) { evict(s).wait(5).fetch(0).write(0).restart().fetch(0).write(10); }},
-            {"after the second",
+             [](Script& s) { evict(s).wait(60).fetch(0).write(0).restart().fetch(0).write(10); }},
+            {"long after the last",
              {no_transactions},
              [](Script& s) { evict(s.fetch(0).write(0).restart().fetch(0).write(10).wait(60)); }},
             {"between them, and so is a kill", likely(poll_interval_exceeded),
@@ -435,6 +441,9 @@ private slots:
              [](Script& s) { s.process(0).commit(0).restart().fetch(0).write(10); }},
             {"before the first", likely(commit_backwards),
              [](Script& s) { s.commit(3).commit(0).fetch(0).write(0).restart().fetch(0).write(10); }},
+            {"as the effect of a seek",
+             {seek_back},
+             [](Script& s) { s.process(0).fetch(10).commit(20).restart().fetch(0).write(10).commit(10); }},
         });
     }
 

@@ -177,11 +177,14 @@ private slots:
         });
     }
 
-    void a_denied_write_is_no_temporary_error() {
+    void a_denied_request_is_no_temporary_error() {
         verify_exits({
             {"after a successful write",
              {},
              [](Script& s) { s.write(0).write(-1).refused(Error::topic_authorization_failed); }},
+            {"a commit",
+             {},
+             [](Script& s) { s.process(0).commit(20).refused(Error::group_authorization_failed); }},
         });
     }
 
@@ -369,6 +372,28 @@ private slots:
             {"just before", {poll_interval_exceeded}, [](Script& s) { s.wait(10).leave().join(); }},
             {"long before", likely(poll_interval_exceeded),
              [](Script& s) { s.wait(10).leave().join().wait(100).process(0); }},
+            {"long before a failed commit", likely(fatal_commit_error),
+             [](Script& s) {
+                 s.wait(10).leave().join().wait(100).commit(10).refused(Error::illegal_generation);
+             }},
+        });
+    }
+
+    void an_old_eviction_does_not_explain_why_an_application_is_slow() {
+        Script script;
+        const History history = script.wait(10).leave().join().wait(100).process(0).finished();
+        const History::Wait wait{.period = {history.end - 60, history.end}, .timed_out = true};
+        verify_diagnosis(scenarios::judging::cause_of_stall(Evidence(history), wait), {too_slow});
+    }
+
+    void fencing_outranks_a_denial_that_the_application_may_tolerate() {
+        verify_exits({
+            {"of another group",
+             {shared_instance_id},
+             [](Script& s) {
+                 deny_request(s.process(0), Operation::describe, Resource::group);
+                 s.join().refused(Error::fenced_instance_id);
+             }},
         });
     }
 

@@ -379,6 +379,15 @@ Check check_order(const Evidence& seen, const Findings& found) {
         .showing(found.unkeyed);
 }
 
+/// What ends an application also makes it leave its group, and then an eviction is only the effect.
+Diagnosis cause_of_rebalances(const Evidence& seen, Period period) {
+    const Diagnosis obstacle = cause_of_exit(seen, {}, period.end);
+    if (obstacle && obstacle.is_certain) return obstacle;
+
+    const Diagnosis eviction = find_eviction_in(seen, period);
+    return eviction ? eviction : obstacle;
+}
+
 Check check_rebalances(const Evidence& seen) {
     Check check(seen, "rebalances", Text("Rebalances"));
     for (const auto& [group, times] : unforced_rebalances(seen)) {
@@ -389,7 +398,7 @@ Check check_rebalances(const Evidence& seen) {
 
             const Text detail = Text::plural(count, "The group %1 had %n rebalance within a minute.",
                                              "The group %1 had %n rebalances within a minute.", group);
-            return check.set(State::failed, detail).because(cause_of_exit(seen, {}, minute.end));
+            return check.set(State::failed, detail).because(cause_of_rebalances(seen, minute));
         }
     }
 

@@ -122,6 +122,13 @@ std::vector<Diagnosis> find_evictions(const Evidence& seen) {
     return evictions;
 }
 
+Diagnosis find_eviction_in(const Evidence& seen, Period period) {
+    Diagnosis last;
+    for (const Diagnosis& it : find_evictions(seen))
+        if (period.contains(*it.time) && it.time > last.time) last = it;
+    return last;
+}
+
 Diagnosis find_fatal_eviction(const Evidence& seen, std::optional<int> instance, double time) {
     const Membership* leave = last_of(seen.memberships, [&](const Membership& it) {
         return it->step == MemberStep::leave && it.time() <= time &&

@@ -131,24 +131,25 @@ bool is_near_freeze(const Evidence& seen, double time) {
     return !end || (end->kind == thawed ? time < end->time + reaction_time : time < end->time);
 }
 
-/// An eviction or a wrong offset makes a group read a record again only if it comes between the two fetches.
-Diagnosis cause_in_group(const Evidence& seen, const RecordPlace& input, const Fetch& again) {
-    const Fetch* first = first_of(seen.fetches, [&](const Fetch& it) { return delivers(it, input); });
-    if (!first) first = &again;
+/// An eviction or a wrong offset repeats a record only if it comes at the time of that record's fetches.
+Diagnosis cause_in_group(const Evidence& seen, const std::optional<RecordPlace>& input, const Fetch& again) {
+    const auto has_input = [&](const Fetch& it) { return !input || delivers(it, *input); };
+    const Fetch* first = first_of(seen.fetches, has_input);
+    const Fetch* last = last_of(seen.fetches, has_input);
 
-    // The cluster can report an eviction after the client has noticed it.
-    const Period between{first->time(), again.time() + reaction_time};
-    const auto is_between = [&](const Diagnosis& it) { return !it.time || between.contains(*it.time); };
-
-    const std::vector<Diagnosis> evictions = find_evictions(seen);
-    if (const Diagnosis* found = first_of(evictions, is_between)) {
-        // The end of the first process explains the second fetch just as well.
+    // A consumer notices its eviction late, and the cluster can report one late.
+    const Period around{first->time() - reaction_time, last->time() + reaction_time};
+    if (Diagnosis eviction = find_eviction_in(seen, around)) {
+        // The end of the first process explains another fetch just as well.
         const InstanceEvent* end = seen.end_of(*first);
-        return end && end->time < again.time() ? likely(found->cause, found->time) : *found;
+        eviction.is_certain = input && (!end || end->time > last->time());
+        return eviction;
     }
 
+    // A commit also goes back as the effect of a seek, but then after the fetch.
     Diagnosis stale = cause_of_stale_offsets(seen);
-    stale.is_certain = is_between(stale);
+    if (stale.time > again.time()) return {};
+    if (stale.time) stale.is_certain = *stale.time >= first->time();
     return stale;
 }
 
@@ -156,10 +157,7 @@ Diagnosis cause_of_reprocessing(const Evidence& seen, const Violation& violation
     const double time = again.time();
     if (commits_outside_transactions(seen)) return {Cause::offsets_outside_transaction, time};
     if (writes_in_transactions(seen) && is_near_freeze(seen, time)) return {Cause::unfenced_zombie, time};
-
-    const RecordPlace first_repeated{again->topic, again->partition, again->first_offset};
-    if (const Diagnosis found = cause_in_group(seen, violation.input.value_or(first_repeated), again))
-        return found;
+    if (const Diagnosis found = cause_in_group(seen, violation.input, again)) return found;
 
     // A fetch returns whole batches, so only one that ends before the commit proves a seek.
     const Commit* commit = seen.commit_past({again->topic, again->partition, again->next_offset - 1});

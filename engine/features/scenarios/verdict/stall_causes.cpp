@@ -61,6 +61,13 @@ Diagnosis cause_in_access(const Evidence& seen, double time) {
     return diagnosis;
 }
 
+bool is_denied(const SeenAction& action) {
+    constexpr std::array codes{ErrorCode::topic_authorization_failed, ErrorCode::group_authorization_failed,
+                               ErrorCode::cluster_authorization_failed,
+                               ErrorCode::transactional_id_authorization_failed};
+    return std::ranges::count(codes, action.error) > 0;
+}
+
 Diagnosis cause_in_fencing(const Evidence& seen, const Suspects& suspects) {
     const SeenAction* fenced =
         last_of(seen.errors, [&](const SeenAction& it) { return is_fenced(it) && suspects(it); });
@@ -140,8 +147,8 @@ Diagnosis find_obstacle(const Evidence& seen, const Suspects& suspects) {
     const Diagnosis bad_record = cause_in_bad_record(seen, suspects.period.end);
     if (bad_record && bad_record.is_certain) return bad_record;
 
-    if (const Diagnosis access = cause_in_access(seen, suspects.period.end)) return access;
     if (const Diagnosis fencing = cause_in_fencing(seen, suspects)) return fencing;
+    if (const Diagnosis access = cause_in_access(seen, suspects.period.end)) return access;
 
     const Write* refused = last_of(seen.failed_writes, [&](const Write& it) {
         return it.error == ErrorCode::not_enough_replicas && suspects(it) &&
@@ -161,11 +168,8 @@ Diagnosis find_obstacle(const Evidence& seen, const Suspects& suspects) {
     if (bad_record) return bad_record;
 
     // The cluster can report an eviction after the client has noticed it.
-    const double reported_by = suspects.period.end + reaction_time;
-    const std::vector<Diagnosis> evictions = find_evictions(seen);
-    const auto is_in_time = [&](const Diagnosis& it) { return it.time <= reported_by; };
-    if (const Diagnosis* eviction = last_of(evictions, is_in_time))
-        return eviction->time < suspects.period.start ? likely(eviction->cause, eviction->time) : *eviction;
+    const Period reported{suspects.period.start, suspects.period.end + reaction_time};
+    if (const Diagnosis eviction = find_eviction_in(seen, reported)) return eviction;
     if (const Diagnosis eviction = find_fatal_eviction(seen, suspects.instance, suspects.period.end))
         return eviction;
     return cause_in_bootstrap(seen, suspects);
@@ -240,11 +244,11 @@ Diagnosis cause_of_exit(const Evidence& seen, std::optional<int> instance, doubl
     const Suspects suspects{{time - reaction_time, time}, instance};
     if (const Diagnosis obstacle = find_obstacle(seen, suspects)) return obstacle;
 
-    const Commit* commit = last_of(
-        seen.failed_commits, [&](const Commit& it) { return it.error != ErrorCode::none && suspects(it); });
-    const Write* write = last_of(seen.failed_writes, [&](const Write& it) {
-        return it.error != ErrorCode::topic_authorization_failed && suspects(it);
+    const auto may_be_fatal = [&](const SeenAction& it) { return !is_denied(it) && suspects(it); };
+    const Commit* commit = last_of(seen.failed_commits, [&](const Commit& it) {
+        return it.error != ErrorCode::none && may_be_fatal(it);
     });
+    const Write* write = last_of(seen.failed_writes, may_be_fatal);
     if (commit && (!write || write->time() < commit->time()))
         return likely(Cause::fatal_commit_error, commit->time());
     if (write) return likely(Cause::fatal_temporary_error, time);
@@ -253,11 +257,14 @@ Diagnosis cause_of_exit(const Evidence& seen, std::optional<int> instance, doubl
     const auto reports_rebalance = [&](const SeenAction& it) {
         return it.error == ErrorCode::rebalance_in_progress && suspects(it);
     };
-    const SeenAction* notice = last_of(seen.errors, reports_rebalance);
-    if (!notice) return {};
+    if (const SeenAction* notice = last_of(seen.errors, reports_rebalance)) {
+        const bool has_rejoined = seen.join_after(notice->process(), notice->time()) != nullptr;
+        return likely(has_rejoined ? Cause::fatal_commit_error : Cause::no_rejoin, time);
+    }
 
-    const bool has_rejoined = seen.join_after(notice->process(), notice->time()) != nullptr;
-    return likely(has_rejoined ? Cause::fatal_commit_error : Cause::no_rejoin, time);
+    // A consumer can stay busy for long after its eviction.
+    const Diagnosis eviction = find_eviction_in(seen, {0, time});
+    return eviction ? likely(eviction.cause, eviction.time) : eviction;
 }
 
 Diagnosis cause_of_stall(const Evidence& seen, const History::Wait& wait) {
