@@ -224,6 +224,27 @@ private slots:
         };
         verify_offset_causes(cause_of_stale_offsets, cases);
     }
+
+    void a_commit_that_goes_back_after_a_seek_is_blamed_on_the_seek() {
+        const std::initializer_list<OffsetCase> cases{
+            {"a start from the beginning",
+             {seek_back},
+             [](Script& s) { s.process(0).process(10).process(20).restart().fetch(0).fetch(10).commit(20); }},
+            {"a start from the stored offset, before a late commit",
+             {commit_backwards},
+             [](Script& s) { s.as(1).fetch_offset(0).as(0).process(0).process(10).as(1).process(0); }},
+            {"a consumer that only goes on",
+             {commit_backwards},
+             [](Script& s) { s.fetch(0).as(1).process(0).process(10).process(20).as(0).process(10); }},
+            {"a start from the committed offset",
+             {commit_backwards},
+             [](Script& s) { s.process(0).restart().fetch(10).commit(5); }},
+            {"a seek of another process",
+             {commit_backwards},
+             [](Script& s) { s.process(0).as(1).fetch(0).as(0).commit(5); }},
+        };
+        verify_offset_causes(cause_of_stale_offsets, cases);
+    }
 };
 
 } // namespace verdict_offsets_test

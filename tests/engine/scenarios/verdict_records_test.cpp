@@ -168,6 +168,9 @@ private slots:
             {"an output topic",
              {weak_acks},
              [](Script& s) { with_acks(s, 0).fetch(0).broker_down(5).write(0).commit(10); }},
+            {"a write that is lost in a kill",
+             {weak_acks},
+             [](Script& s) { with_acks(s, 0).fetch(0).write(0).unanswered().commit(10).restart(); }},
             {"a topic that a database sink writes", likely(weak_acks),
              [](Script& s) {
                  s.history.application.output_topics.clear();
@@ -403,6 +406,9 @@ private slots:
             {"a fetch before the committed offset",
              {seek_back},
              [](Script& s) { s.process(0).fetch(0).write(10); }},
+            {"the same if it also returns new records",
+             {seek_back},
+             [](Script& s) { s.fetch(0).write(0).commit(8).restart().fetch(0).write(10); }},
             {"the same by an instance that wakes up",
              {no_transactions},
              [](Script& s) { s.event(frozen).as(1).process(0).as(0).event(thawed).fetch(0).write(10); }},

@@ -147,12 +147,44 @@ Diagnosis cause_of_any_jump(const Evidence& seen) {
     return {};
 }
 
+Diagnosis find_seek_back(const Evidence& seen, std::int32_t process, const RecordPlace& partition,
+                         double time) {
+    const auto is_its_own = [&](const auto& it) {
+        return it.process() == process && it.is_for(partition) && it.time() <= time;
+    };
+
+    const Fetch* start = nullptr;
+    std::optional<std::int64_t> position;
+    for (const Fetch& it : seen.fetches) {
+        if (!is_its_own(it)) continue;
+        if (it->first_offset != position) start = &it;
+        position = it->next_offset;
+    }
+    if (!start) return {};
+
+    // The former owner of a partition can commit after the new one has looked up its offset.
+    const auto* stored = last_of(
+        seen.offset_fetches, [&](const auto& it) { return is_its_own(it) && it.time() <= start->sent(); });
+    if (stored && stored->body->offset == start->body->first_offset) return {};
+
+    const Commit* commit = last_of(seen.commits, [&](const Commit& it) {
+        return it->kind != activity::Commit::Kind::share && it.is_for(partition) && it.time() < start->sent();
+    });
+    if (!commit || commit->body->offset <= start->body->first_offset) return {};
+    return {Cause::seek_back, start->time()};
+}
+
 Diagnosis cause_of_stale_offsets(const Evidence& seen) {
     if (seen.fetches.empty()) return {};
     if (const Diagnosis changed = changed_group(seen)) return changed;
     if (seen.has_lag() && commits_one_too_low(seen)) return {Cause::commit_too_low};
-    if (const Commit* commit = backward_commit(seen)) return {Cause::commit_backwards, commit->time()};
-    return {};
+
+    const Commit* commit = backward_commit(seen);
+    if (!commit) return {};
+
+    const RecordPlace partition{commit->body->topic, commit->body->partition};
+    const Diagnosis seek = find_seek_back(seen, commit->process(), partition, commit->time());
+    return seek ? seek : Diagnosis{Cause::commit_backwards, commit->time()};
 }
 
 } // namespace scenarios::judging

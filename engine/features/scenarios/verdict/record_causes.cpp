@@ -82,6 +82,11 @@ Diagnosis cause_of_drop(const Evidence& seen, const Fetch& fetch, double passed_
     if (const Write* write = abandoned_write(seen, fetch.process(), sending))
         return cause_in_sending(seen, write->time());
 
+    // With acks=0, even a flush before the commit does not wait for the broker.
+    const Write* failed = seen.failed_write(fetch.process(), sending);
+    if (failed && failed->body->acks == 0 && seen.is_output(failed->body->topic))
+        return cause_in_sending(seen, failed->time());
+
     const Period buffered{held.start, held.end + reaction_time};
     const InstanceEvent* end = seen.end_of(fetch);
     const bool has_ended = end && end->time < buffered.end;
@@ -94,8 +99,7 @@ Diagnosis cause_of_drop(const Evidence& seen, const Fetch& fetch, double passed_
     if (has_ended && (!rejoin || passed_at > end->time)) return {Cause::no_flush_on_stop, end->time};
     if (!seen.has_worked_after(held.start + batch_time) && held.start + batch_time < seen.history.steps.end)
         return cause_of_lag(seen);
-    if (seen.fault_in(sending) || seen.failed_write(fetch.process(), sending))
-        return cause_in_sending(seen, held.start);
+    if (failed || seen.fault_in(sending)) return cause_in_sending(seen, held.start);
     return {Cause::skipped_by_handler, held.start};
 }
 
@@ -146,7 +150,6 @@ Diagnosis cause_in_group(const Evidence& seen, const std::optional<RecordPlace>&
         return eviction;
     }
 
-    // A commit also goes back as the effect of a seek, but then after the fetch.
     Diagnosis stale = cause_of_stale_offsets(seen);
     if (stale.time > again.time()) return {};
     if (stale.time) stale.is_certain = *stale.time >= first->time();
@@ -158,11 +161,9 @@ Diagnosis cause_of_reprocessing(const Evidence& seen, const Violation& violation
     if (commits_outside_transactions(seen)) return {Cause::offsets_outside_transaction, time};
     if (writes_in_transactions(seen) && is_near_freeze(seen, time)) return {Cause::unfenced_zombie, time};
     if (const Diagnosis found = cause_in_group(seen, violation.input, again)) return found;
-
-    // A fetch returns whole batches, so only one that ends before the commit proves a seek.
-    const Commit* commit = seen.commit_past({again->topic, again->partition, again->next_offset - 1});
-    if (violation.input && commit && commit->time() < again.sent() && !is_near_freeze(seen, time))
-        return {Cause::seek_back, time};
+    if (violation.input && !is_near_freeze(seen, time)) {
+        if (const Diagnosis seek = find_seek_back(seen, again.process(), *violation.input, time)) return seek;
+    }
 
     const ApplicationSpec& application = seen.history.application;
     if (application.output_topics.empty() || !application.list_outputs.empty())
