@@ -153,18 +153,24 @@ Diagnosis find_seek_back(const Evidence& seen, std::int32_t process, const Recor
         return it.process() == process && it.is_for(partition) && it.time() <= time;
     };
 
+    const Fetch* previous = nullptr;
     const Fetch* start = nullptr;
-    std::optional<std::int64_t> position;
+    double left_at = 0; // When it last fetched at its former position.
     for (const Fetch& it : seen.fetches) {
         if (!is_its_own(it)) continue;
-        if (it->first_offset != position) start = &it;
-        position = it->next_offset;
+
+        if (!previous || previous->body->next_offset != it->first_offset) {
+            start = &it;
+            left_at = previous ? previous->time() : 0;
+        }
+        previous = &it;
     }
     if (!start) return {};
 
     // The former owner of a partition can commit after the new one has looked up its offset.
+    const Period moving{left_at, start->sent()};
     const auto* stored = last_of(
-        seen.offset_fetches, [&](const auto& it) { return is_its_own(it) && it.time() <= start->sent(); });
+        seen.offset_fetches, [&](const auto& it) { return is_its_own(it) && moving.contains(it.time()); });
     if (stored && stored->body->offset == start->body->first_offset) return {};
 
     const Commit* commit = last_of(seen.commits, [&](const Commit& it) {

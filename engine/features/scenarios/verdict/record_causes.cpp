@@ -151,8 +151,11 @@ Diagnosis cause_in_group(const Evidence& seen, const std::optional<RecordPlace>&
     }
 
     Diagnosis stale = cause_of_stale_offsets(seen);
-    if (stale.time > again.time()) return {};
-    if (stale.time) stale.is_certain = *stale.time >= first->time();
+    if (stale.time > last->time()) return {};
+
+    // Without a known input, the last fetch may repeat nothing.
+    const Period between{first->time(), input ? last->time() : again.time()};
+    if (stale.time) stale.is_certain = between.contains(*stale.time);
     return stale;
 }
 
