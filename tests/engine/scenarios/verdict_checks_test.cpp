@@ -411,6 +411,15 @@ private slots:
         VERIFY_NOT_CONTAINS(advice, "not proven");
     }
 
+    void a_bad_record_explains_rebalances_before_the_evictions_that_it_causes() {
+        Script script;
+        script.history.checks.max_rebalances = 1;
+        script.process(0).bad_record(corrupt, 15).fetch(10);
+        poll_too_late(poll_too_late(script.wait(20)).rebalance()).rebalance().wait(60);
+
+        QCOMPARE(find_check(script, "rebalances").value().record, "orders, partition 0, offset 15");
+    }
+
     void a_check_names_the_first_bad_record() {
         Script poisoned;
         poisoned.bad_record(corrupt, 5).fetch(0).exit();

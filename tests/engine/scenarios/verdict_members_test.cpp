@@ -63,7 +63,7 @@ bool has_unforced_rebalance(const Evidence& seen) {
 }
 
 Cause eviction_cause(const Evidence& seen) {
-    const std::vector<judging::Diagnosis> evictions = judging::find_evictions(seen);
+    const std::vector<judging::Eviction> evictions = judging::find_evictions(seen);
     return evictions.empty() ? Cause::unknown : evictions.front().cause;
 }
 

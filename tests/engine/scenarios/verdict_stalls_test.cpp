@@ -367,11 +367,16 @@ private slots:
         });
     }
 
-    void an_eviction_long_before_an_exit_is_only_its_likely_cause() {
+    void an_eviction_explains_an_exit_until_the_consumer_has_joined_again() {
         verify_exits({
             {"just before", {poll_interval_exceeded}, [](Script& s) { s.wait(10).leave().join(); }},
-            {"long before", likely(poll_interval_exceeded),
-             [](Script& s) { s.wait(10).leave().join().wait(100).process(0); }},
+            {"long before", {}, [](Script& s) { s.wait(10).leave().join().wait(100).process(0); }},
+            {"long before, with a handler that blocks until its commit fails",
+             {missed_heartbeats},
+             [](Script& s) {
+                 s.process(0).wait(10).rebalance(api::GroupCause::session_timeout).wait(30);
+                 s.commit(20).refused(Error::unknown_member_id).join();
+             }},
             {"long before a failed commit", likely(fatal_commit_error),
              [](Script& s) {
                  s.wait(10).leave().join().wait(100).commit(10).refused(Error::illegal_generation);

@@ -379,7 +379,7 @@ Check check_order(const Evidence& seen, const Findings& found) {
         .showing(found.unkeyed);
 }
 
-/// What ends an application also makes it leave its group, and then an eviction is only the effect.
+/// A fatal error also makes the consumer leave its group, so it takes precedence over an eviction.
 Diagnosis cause_of_rebalances(const Evidence& seen, Period period) {
     const Diagnosis obstacle = cause_of_exit(seen, {}, period.end);
     if (obstacle && obstacle.is_certain) return obstacle;
@@ -402,7 +402,7 @@ Check check_rebalances(const Evidence& seen) {
         }
     }
 
-    const std::vector<Diagnosis> evictions = find_evictions(seen);
+    const std::vector<Eviction> evictions = find_evictions(seen);
     if (evictions.empty() || !seen.history.gaps.empty()) return check;
 
     // A throttled write can block a correct consumer once.

@@ -91,11 +91,15 @@ std::map<std::string, std::vector<double>> unforced_rebalances(const Evidence& s
     return times;
 }
 
-std::vector<Diagnosis> find_evictions(const Evidence& seen) {
-    std::vector<Diagnosis> evictions;
-    const auto add = [&](Cause cause, Period silence) {
+std::vector<Eviction> find_evictions(const Evidence& seen) {
+    std::vector<Eviction> evictions;
+    const auto add = [&](Cause cause, Period silence, const Membership& join) {
         silence.start -= reaction_time;
-        if (!is_forced(seen, silence) && !seen.fault_in(silence)) evictions.push_back({cause, silence.end});
+        if (is_forced(seen, silence) || seen.fault_in(silence)) return;
+
+        // The cluster reports a session timeout when the rebalance ends, which can be after the join.
+        const Period absence{silence.end, std::max(silence.end, join.time())};
+        evictions.push_back({{cause, silence.end}, absence});
     };
 
     for (const Membership& leave : seen.memberships) {
@@ -105,7 +109,7 @@ std::vector<Diagnosis> find_evictions(const Evidence& seen) {
 
         const double interval = join->body->rebalance_timeout_ms / 1000.0;
         if (leaves_for_poll_interval(seen, leave, interval))
-            add(Cause::poll_interval_exceeded, {leave.time() - interval, leave.time()});
+            add(Cause::poll_interval_exceeded, {leave.time() - interval, leave.time()}, *join);
     }
 
     for (const History::Rebalance& rebalance : seen.history.rebalances) {
@@ -115,8 +119,10 @@ std::vector<Diagnosis> find_evictions(const Evidence& seen) {
             const Period silence{start_of(rebalance) - it.timeout_ms / 1000.0, rebalance.time};
             const SeenAction* action = action_of_member(seen, it.member, rebalance.time);
             if (!action || is_long_throttled(seen, silence)) continue;
-            if (seen.join_after(action->process(), std::max(silence.start, action->time())))
-                add(Cause::missed_heartbeats, silence);
+
+            const double last_seen = std::max(silence.start, action->time());
+            if (const Membership* join = seen.join_after(action->process(), last_seen))
+                add(Cause::missed_heartbeats, silence, *join);
         }
     }
     return evictions;
@@ -124,8 +130,8 @@ std::vector<Diagnosis> find_evictions(const Evidence& seen) {
 
 Diagnosis find_eviction_in(const Evidence& seen, Period period) {
     Diagnosis last;
-    for (const Diagnosis& it : find_evictions(seen))
-        if (period.contains(*it.time) && it.time > last.time) last = it;
+    for (const Eviction& it : find_evictions(seen))
+        if (period.overlaps(it.absence) && it.time > last.time) last = it;
     return last;
 }
 

@@ -9,13 +9,16 @@ namespace scenarios::judging {
 /// The times of the rebalances, by group.
 std::map<std::string, std::vector<double>> unforced_rebalances(const Evidence& seen);
 
-/// Each time that a running consumer lost its membership because it was busy, and joined again.
-std::vector<Diagnosis> find_evictions(const Evidence& seen);
+/// A running consumer lost its membership because it was busy, and joined again.
+struct Eviction : Diagnosis {
+    Period absence; ///< Until it joined again. A blocked consumer can notice its eviction much later.
+};
+std::vector<Eviction> find_evictions(const Evidence& seen);
 
-/// The last of them in this period.
+/// The last eviction whose consumer was out of its group during this period.
 Diagnosis find_eviction_in(const Evidence& seen, Period period);
 
-/// The same for a consumer that never joined again, and had ended or stopped at this time. Its next commit
+/// The eviction of a consumer that never joined again, and had ended or stopped at this time. Its next commit
 /// fails inside the client. Without an instance, the consumers of all count.
 Diagnosis find_fatal_eviction(const Evidence& seen, std::optional<int> instance, double time);
 

@@ -257,14 +257,11 @@ Diagnosis cause_of_exit(const Evidence& seen, std::optional<int> instance, doubl
     const auto reports_rebalance = [&](const SeenAction& it) {
         return it.error == ErrorCode::rebalance_in_progress && suspects(it);
     };
-    if (const SeenAction* notice = last_of(seen.errors, reports_rebalance)) {
-        const bool has_rejoined = seen.join_after(notice->process(), notice->time()) != nullptr;
-        return likely(has_rejoined ? Cause::fatal_commit_error : Cause::no_rejoin, time);
-    }
+    const SeenAction* notice = last_of(seen.errors, reports_rebalance);
+    if (!notice) return {};
 
-    // A consumer can stay busy for long after its eviction.
-    const Diagnosis eviction = find_eviction_in(seen, {0, time});
-    return eviction ? likely(eviction.cause, eviction.time) : eviction;
+    const bool has_rejoined = seen.join_after(notice->process(), notice->time()) != nullptr;
+    return likely(has_rejoined ? Cause::fatal_commit_error : Cause::no_rejoin, time);
 }
 
 Diagnosis cause_of_stall(const Evidence& seen, const History::Wait& wait) {
