@@ -168,9 +168,9 @@ private slots:
             {"an output topic",
              {weak_acks},
              [](Script& s) { with_acks(s, 0).fetch(0).broker_down(5).write(0).commit(10); }},
-            {"a write that is lost in a kill",
+            {"a refused write, before a kill",
              {weak_acks},
-             [](Script& s) { with_acks(s, 0).fetch(0).write(0).unanswered().commit(10).restart(); }},
+             [](Script& s) { fail_write(with_acks(s, 0).fetch(0)).commit(10).restart(); }},
             {"a topic that a database sink writes", likely(weak_acks),
              [](Script& s) {
                  s.history.application.output_topics.clear();
@@ -450,6 +450,9 @@ private slots:
              [](Script& s) { s.fetch(0).process(0).commit(0).restart().fetch(0).write(10); }},
             {"before the first", likely(commit_backwards),
              [](Script& s) { s.commit(3).commit(0).fetch(0).write(0).restart().fetch(0).write(10); }},
+            {"after the last",
+             {no_transactions},
+             [](Script& s) { s.fetch(0).write(0).restart().fetch(0).write(10).commit(10).commit(5); }},
             {"as the effect of a seek",
              {seek_back},
              [](Script& s) { s.process(0).fetch(10).commit(20).restart().fetch(0).write(10).commit(10); }},
@@ -471,6 +474,15 @@ private slots:
              [](Script& s) { s.fetch(0).fetch(0).write(0).unanswered().write(10); }},
         };
         verify_causes(judging::cause_of_duplicate, {{}, input_with_outputs({5, 15}).outputs}, written);
+    }
+
+    void without_a_known_input_an_eviction_is_only_the_likely_cause_of_a_copy() {
+        Script script;
+        const History history = evict(script.fetch(0).write(0)).fetch(0).write(10).finished();
+
+        const Diagnosis found = judging::cause_of_duplicate(Evidence(history), {});
+        QCOMPARE(found.cause, poll_interval_exceeded);
+        QVERIFY(!found.is_certain);
     }
 
     void one_output_shows_neither_a_retry_nor_a_reordering() {

@@ -154,30 +154,31 @@ Diagnosis find_seek_back(const Evidence& seen, std::int32_t process, const Recor
     };
 
     const Fetch* previous = nullptr;
-    const Fetch* start = nullptr;
+    const Fetch* after_seek = nullptr;
     double left_at = 0; // When it last fetched at its former position.
     for (const Fetch& it : seen.fetches) {
         if (!is_its_own(it)) continue;
 
         if (!previous || previous->body->next_offset != it->first_offset) {
-            start = &it;
+            after_seek = &it;
             left_at = previous ? previous->time() : 0;
         }
         previous = &it;
     }
-    if (!start) return {};
+    if (!after_seek) return {};
 
     // The former owner of a partition can commit after the new one has looked up its offset.
-    const Period moving{left_at, start->sent()};
+    const Period moving{left_at, after_seek->sent()};
     const auto* stored = last_of(
         seen.offset_fetches, [&](const auto& it) { return is_its_own(it) && moving.contains(it.time()); });
-    if (stored && stored->body->offset == start->body->first_offset) return {};
+    if (stored && stored->body->offset == after_seek->body->first_offset) return {};
 
     const Commit* commit = last_of(seen.commits, [&](const Commit& it) {
-        return it->kind != activity::Commit::Kind::share && it.is_for(partition) && it.time() < start->sent();
+        return it->kind != activity::Commit::Kind::share && it.is_for(partition) &&
+               it.time() < after_seek->sent();
     });
-    if (!commit || commit->body->offset <= start->body->first_offset) return {};
-    return {Cause::seek_back, start->time()};
+    if (!commit || commit->body->offset <= after_seek->body->first_offset) return {};
+    return {Cause::seek_back, after_seek->time()};
 }
 
 Diagnosis cause_of_stale_offsets(const Evidence& seen) {

@@ -10,8 +10,8 @@ namespace scenarios::judging {
 Diagnosis cause_of_jump(const Evidence& seen, const RecordPlace& input);
 /// The same for the first input that was jumped over.
 Diagnosis cause_of_any_jump(const Evidence& seen);
-/// Whether the process last changed its position in this partition, up to this time, to before the committed
-/// offset.
+/// The process's last change of position in this partition up to this time, if it went to before the
+/// committed offset.
 Diagnosis find_seek_back(const Evidence& seen, std::int32_t process, const RecordPlace& partition,
                          double time);
 /// Why the committed offsets stay behind the records that were processed.

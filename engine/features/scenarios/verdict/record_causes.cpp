@@ -136,7 +136,7 @@ bool is_near_freeze(const Evidence& seen, double time) {
 }
 
 /// An eviction or a wrong offset repeats a record only if it comes at the time of that record's fetches.
-Diagnosis cause_in_group(const Evidence& seen, const std::optional<RecordPlace>& input, const Fetch& again) {
+Diagnosis cause_in_group(const Evidence& seen, const std::optional<RecordPlace>& input) {
     const auto has_input = [&](const Fetch& it) { return !input || delivers(it, *input); };
     const Fetch* first = first_of(seen.fetches, has_input);
     const Fetch* last = last_of(seen.fetches, has_input);
@@ -153,9 +153,7 @@ Diagnosis cause_in_group(const Evidence& seen, const std::optional<RecordPlace>&
     Diagnosis stale = cause_of_stale_offsets(seen);
     if (stale.time > last->time()) return {};
 
-    // Without a known input, the last fetch may repeat nothing.
-    const Period between{first->time(), input ? last->time() : again.time()};
-    if (stale.time) stale.is_certain = between.contains(*stale.time);
+    if (stale.time) stale.is_certain = input && *stale.time >= first->time();
     return stale;
 }
 
@@ -163,7 +161,7 @@ Diagnosis cause_of_reprocessing(const Evidence& seen, const Violation& violation
     const double time = again.time();
     if (commits_outside_transactions(seen)) return {Cause::offsets_outside_transaction, time};
     if (writes_in_transactions(seen) && is_near_freeze(seen, time)) return {Cause::unfenced_zombie, time};
-    if (const Diagnosis found = cause_in_group(seen, violation.input, again)) return found;
+    if (const Diagnosis found = cause_in_group(seen, violation.input)) return found;
     if (violation.input && !is_near_freeze(seen, time)) {
         if (const Diagnosis seek = find_seek_back(seen, again.process(), *violation.input, time)) return seek;
     }
