@@ -98,6 +98,10 @@ Script& poll_too_late(Script& s) {
     return s.join().wait(9).leave().join();
 }
 
+Script& expire_while_throttled(Script& s) {
+    return throttle_write(s.join(), 10'000).wait(7).rebalance(api::GroupCause::session_timeout).join();
+}
+
 Script& fail_dead_letter(Script& s, Error error) {
     s.batch.topic = "dead";
     return s.write(-1).refused(error);
@@ -394,6 +398,10 @@ private slots:
                 {"one", warning, "1 time", [](Script& s) { poll_too_late(throttle_write(s, 5000)); }},
                 {"two", failed, "2 times",
                  [](Script& s) { poll_too_late(poll_too_late(throttle_write(s, 5000))); }},
+                {"expired sessions", warning, "sent no heartbeat",
+                 [](Script& s) { expire_while_throttled(expire_while_throttled(s)); }},
+                {"an expired session, and a late poll long after it", failed, "max.poll.interval.ms",
+                 [](Script& s) { poll_too_late(expire_while_throttled(s).wait(60)); }},
                 {"a short throttle", failed, "1 time",
                  [](Script& s) { poll_too_late(throttle_write(s, 1000)); }},
                 {"an earlier throttle", failed, "1 time",

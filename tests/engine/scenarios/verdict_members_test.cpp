@@ -63,8 +63,7 @@ bool has_unforced_rebalance(const Evidence& seen) {
 }
 
 Cause eviction_cause(const Evidence& seen) {
-    const std::vector<judging::Eviction> evictions = judging::find_evictions(seen);
-    return evictions.empty() ? Cause::unknown : evictions.front().cause;
+    return judging::find_eviction_in(seen, {0, seen.history.end}).cause;
 }
 
 Finding fatal_eviction_at_50(const Evidence& seen) {

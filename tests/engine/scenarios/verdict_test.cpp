@@ -659,7 +659,7 @@ private slots:
     }
 
     void a_throttle_excuses_only_the_silence_that_it_covers() {
-        for (const auto& [throttle_ms, state] : {std::pair(15'000, failed), std::pair(20'000, passed)}) {
+        for (const auto& [throttle_ms, state] : {std::pair(15'000, failed), std::pair(20'000, warning)}) {
             Script script;
             script.process(0).history.requests.back().throttle_ms = throttle_ms;
             script.wait(20).rebalance(session_timeout).join().process(10);

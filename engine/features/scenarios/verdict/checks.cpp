@@ -9,6 +9,7 @@
 #include "features/scenarios/verdict/stall_causes.h"
 
 #include <fmt/ranges.h>
+#include <functional>
 
 namespace scenarios::judging {
 
@@ -405,17 +406,20 @@ Check check_rebalances(const Evidence& seen) {
     const std::vector<Eviction> evictions = find_evictions(seen);
     if (evictions.empty() || !seen.history.gaps.empty()) return check;
 
+    const Text detail = Text::plural(evictions.size(), "A running consumer lost its partitions %n time.",
+                                     "A running consumer lost its partitions %n times.");
+    const Eviction* own = first_of(evictions, std::not_fn(&Eviction::is_throttled));
+    if (!own) return check.set(State::warning, detail).because(evictions.front());
+
     // A throttled write can block a correct consumer once.
-    const Period busy{*evictions.front().time - reaction_time, *evictions.front().time};
+    const Period busy{*own->time - reaction_time, *own->time};
     const auto blocks = [&](const Write& it) {
         const Period throttle{it.time(), it.time() + it.request->throttle_ms / 1000.0};
         return throttle.length() > 1 && throttle.overlaps(busy);
     };
-    const State state =
-        evictions.size() == 1 && first_of(seen.writes, blocks) ? State::warning : State::failed;
-    const Text detail = Text::plural(evictions.size(), "A running consumer lost its partitions %n time.",
-                                     "A running consumer lost its partitions %n times.");
-    return check.set(state, detail).because(evictions.front());
+    const bool is_single = std::ranges::count(evictions, false, &Eviction::is_throttled) == 1;
+    const State state = is_single && first_of(seen.writes, blocks) ? State::warning : State::failed;
+    return check.set(state, detail).because(*own);
 }
 
 } // namespace

@@ -94,12 +94,13 @@ std::map<std::string, std::vector<double>> unforced_rebalances(const Evidence& s
 std::vector<Eviction> find_evictions(const Evidence& seen) {
     std::vector<Eviction> evictions;
     const auto add = [&](Cause cause, Period silence, const Membership& join) {
-        silence.start -= reaction_time;
-        if (is_forced(seen, silence) || seen.fault_in(silence)) return;
+        const Period busy{silence.start - reaction_time, silence.end};
+        if (is_forced(seen, busy) || seen.fault_in(busy)) return;
 
         // The cluster reports a session timeout when the rebalance ends, which can be after the join.
         const Period absence{silence.end, std::max(silence.end, join.time())};
-        evictions.push_back({{cause, silence.end}, absence});
+        const bool is_throttled = cause == Cause::missed_heartbeats && is_long_throttled(seen, silence);
+        evictions.push_back({{cause, silence.end, {}, !is_throttled}, absence, is_throttled});
     };
 
     for (const Membership& leave : seen.memberships) {
@@ -118,7 +119,7 @@ std::vector<Eviction> find_evictions(const Evidence& seen) {
 
             const Period silence{start_of(rebalance) - it.timeout_ms / 1000.0, rebalance.time};
             const SeenAction* action = action_of_member(seen, it.member, rebalance.time);
-            if (!action || is_long_throttled(seen, silence)) continue;
+            if (!action) continue;
 
             const double last_seen = std::max(silence.start, action->time());
             if (const Membership* join = seen.join_after(action->process(), last_seen))
@@ -131,7 +132,7 @@ std::vector<Eviction> find_evictions(const Evidence& seen) {
 Diagnosis find_eviction_in(const Evidence& seen, Period period) {
     Diagnosis last;
     for (const Eviction& it : find_evictions(seen))
-        if (period.overlaps(it.absence) && it.time > last.time) last = it;
+        if (!it.is_throttled && period.overlaps(it.absence) && it.time > last.time) last = it;
     return last;
 }
 

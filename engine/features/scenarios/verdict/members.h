@@ -12,10 +12,11 @@ std::map<std::string, std::vector<double>> unforced_rebalances(const Evidence& s
 /// A running consumer lost its membership because it was busy, and joined again.
 struct Eviction : Diagnosis {
     Period absence; ///< Until it joined again. A blocked consumer can notice its eviction much later.
+    bool is_throttled = false; ///< If true, a quota may have held its heartbeats back.
 };
 std::vector<Eviction> find_evictions(const Evidence& seen);
 
-/// The last eviction whose consumer was out of its group during this period.
+/// The last eviction whose consumer was out of its group during this period, and was not throttled.
 Diagnosis find_eviction_in(const Evidence& seen, Period period);
 
 /// The eviction of a consumer that never joined again, and had ended or stopped at this time. Its next commit
