@@ -409,6 +409,21 @@ private slots:
             });
     }
 
+    void allowed_duplicates_are_a_warning_if_committed_records_are_read_again() {
+        verify_check_cases("delivery", Script().duplicated(5),
+                           {
+                               {"a crash before the commit", passed, "1 duplicated",
+                                [](Script& s) { s.fetch(0).write(0).restart().fetch(0).write(10); }},
+                               {"a seek", warning, "Remove the seek",
+                                [](Script& s) { s.process(0).restart().fetch(0).write(10); }},
+                               {"a new group", warning, "new consumer group",
+                                [](Script& s) {
+                                    s.process(0).restart().group = "billing-2";
+                                    s.fetch_offset(-1).fetch(0).write(10);
+                                }},
+                           });
+    }
+
     void the_evictions_of_a_minute_explain_its_rebalances() {
         Script script;
         script.history.checks.max_rebalances = 1;

@@ -271,13 +271,20 @@ Check check_duplicates(const Evidence& seen, const Findings& found, Check check)
             .showing(found.duplicated);
     }
 
-    if (promise == Delivery::idempotent && seen.history.gaps.empty()) {
+    if (!seen.history.gaps.empty()) return check.set(State::passed, detail);
+
+    if (promise == Delivery::idempotent) {
         for (const Violation& sample : found.duplicated.samples) {
             if (const Diagnosis retry = cause_of_retry(seen, sample)) {
                 return check.set(State::failed, detail).because(retry).showing(sample);
             }
         }
     }
+
+    // At-least-once delivery needs to repeat only the records that were not committed.
+    const Diagnosis cause = prevailing_cause(seen, found.duplicated.samples, cause_of_duplicate);
+    if (cause.is_certain && is_one_of(cause, {Cause::seek_back, Cause::new_group_id}))
+        return check.set(State::warning, detail).because(cause);
     return check.set(State::passed, detail);
 }
 
