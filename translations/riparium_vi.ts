@@ -8418,6 +8418,10 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
         <source>Group %1 is %2 in %3</source>
         <translation>Group %1 %2 ở %3</translation>
     </message>
+    <message>
+        <source>If no send has failed, look for a handler that skips records.</source>
+        <translation>Nếu không có lần gửi nào thất bại, hãy tìm handler bỏ qua bản ghi.</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>

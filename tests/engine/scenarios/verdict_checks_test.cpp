@@ -424,6 +424,20 @@ private slots:
                            });
     }
 
+    void a_loss_during_a_fault_also_names_the_handler_unless_a_send_was_given_up() {
+        Script script;
+        script.broker_down(5).fetch(0).missing(5);
+        const auto advice_of = [](Script& s) { return find_check(s, "delivery").value().advice.english(); };
+
+        VERIFY_CONTAINS(advice_of(Script(script).write(0).commit(10)), "skips records");
+
+        script.write(0).unanswered();
+        Script retried = script;
+        --retried.batch.checksum;
+        VERIFY_CONTAINS(advice_of(retried.write(0).commit(10)), "skips records");
+        VERIFY_NOT_CONTAINS(advice_of(script.write(0).commit(10)), "skips records");
+    }
+
     void the_evictions_of_a_minute_explain_its_rebalances() {
         Script script;
         script.history.checks.max_rebalances = 1;

@@ -51,6 +51,7 @@ private:
     Text topic_fix() const;
     Text commit_fix() const;
     Text retry_fix() const;
+    Text other_cause_of_drop() const;
     Text bad_record_fix() const;
     Text order_fix() const;
     Text acks_fix() const;
@@ -109,6 +110,12 @@ Text Adviser::retry_fix() const {
                 spell(producer_, Setting::long_retries));
 }
 
+/// During a fault, a send can fail without reaching a broker. That looks like a record that was never sent.
+Text Adviser::other_cause_of_drop() const {
+    if (first_of(seen_.failed_writes, [&](const Write& it) { return it.time() == diagnosis_.time; })) return {};
+    return Text("If no send has failed, look for a handler that skips records.");
+}
+
 Text Adviser::bad_record_fix() const {
     const Text general("Catch the error for each record, and skip the record or send it to a dead letter "
                        "topic. Commit its offset too.");
@@ -147,7 +154,7 @@ Text Adviser::on_loss() const {
     case Cause::ignored_send_error:
         return Text::join({Text("The application ignores failed sends. Check the result of each send before "
                                 "you commit or reply."),
-                           retry_fix()});
+                           retry_fix(), other_cause_of_drop()});
     case Cause::early_commit:
         return Text::join(
             {Text("The application commits offsets before their outputs are stored, so a crash loses them."),
