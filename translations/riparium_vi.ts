@@ -8422,6 +8422,10 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
         <source>If no send has failed, look for a handler that skips records.</source>
         <translation>Nếu không có lần gửi nào thất bại, hãy tìm handler bỏ qua bản ghi.</translation>
     </message>
+    <message>
+        <source>A transaction waited for a failed broker, and then ended with a fatal error. Keep %1 far below the transaction timeout, and create a new producer after such an error.</source>
+        <translation>Một transaction đã chờ một broker bị lỗi, rồi kết thúc bằng lỗi nghiêm trọng. Hãy đặt %1 thấp hơn nhiều so với thời gian chờ của transaction, và tạo producer mới sau lỗi như vậy.</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>

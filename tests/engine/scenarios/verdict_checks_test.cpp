@@ -438,6 +438,43 @@ private slots:
         VERIFY_NOT_CONTAINS(advice_of(script.write(0).commit(10)), "skips records");
     }
 
+    void an_exit_after_a_transaction_has_stalled_in_an_outage_names_the_request_timeout() {
+        using Step = api::activity::Transaction::Step;
+        Script start;
+        start.transaction(Step::init).transaction(Step::commit);
+
+        verify_check_cases(
+            "alive", start,
+            {
+                {"it had not begun", failed, "request.timeout.ms",
+                 [](Script& s) {
+                     s.broker_down(60).wait(60).transaction(Step::abort).refused(Error::invalid_txn_state);
+                     s.exit();
+                 }},
+                {"it has timed out", failed, "request.timeout.ms",
+                 [](Script& s) {
+                     s.broker_down(60).wait(60).transaction(Step::abort);
+                     s.refused(Error::invalid_producer_epoch).exit();
+                 }},
+                {"no outage", failed, "unknown",
+                 [](Script& s) {
+                     s.wait(60).transaction(Step::abort).refused(Error::invalid_txn_state).exit();
+                 }},
+                {"no stall", failed, "unknown",
+                 [](Script& s) {
+                     s.broker_down(60).transaction(Step::abort).refused(Error::invalid_txn_state).exit();
+                 }},
+                {"a temporary error", failed, "unknown",
+                 [](Script& s) {
+                     s.broker_down(60)
+                         .wait(60)
+                         .transaction(Step::abort)
+                         .refused(Error::not_coordinator)
+                         .exit();
+                 }},
+            });
+    }
+
     void the_evictions_of_a_minute_explain_its_rebalances() {
         Script script;
         script.history.checks.max_rebalances = 1;

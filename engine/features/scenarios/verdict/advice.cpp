@@ -112,7 +112,8 @@ Text Adviser::retry_fix() const {
 
 /// During a fault, a send can fail without reaching a broker. That looks like a record that was never sent.
 Text Adviser::other_cause_of_drop() const {
-    if (first_of(seen_.failed_writes, [&](const Write& it) { return it.time() == diagnosis_.time; })) return {};
+    if (first_of(seen_.failed_writes, [&](const Write& it) { return it.time() == diagnosis_.time; }))
+        return {};
     return Text("If no send has failed, look for a handler that skips records.");
 }
 
@@ -298,6 +299,11 @@ Text Adviser::on_errors() const {
         return Text("The consumer does not recover from OFFSET_OUT_OF_RANGE. It must continue at the start "
                     "of the log, as with %1.",
                     spell(consumer_, Setting::reset_earliest));
+    case Cause::stalled_transaction:
+        return Text(
+            "A transaction waited for a failed broker, and then ended with a fatal error. Keep %1 far "
+            "below the transaction timeout, and create a new producer after such an error.",
+            spell(producer_, Setting::request_timeout));
     case Cause::shared_transactional_id:
     case Cause::shared_instance_id:
         return Text("The instances fence each other, because they share one %1. Give each its own, for "

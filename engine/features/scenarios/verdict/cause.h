@@ -54,6 +54,7 @@ enum class Cause {
     no_rejoin,
     fatal_temporary_error,
     fatal_out_of_range,
+    stalled_transaction,
     shared_transactional_id,
     shared_instance_id,
     one_bootstrap_address,

@@ -50,6 +50,14 @@ constexpr Spelling spellings[] = {
     {Setting::long_retries, Library::sarama, "Producer.Retry.Max"},
     {Setting::long_retries, Library::franz_go, "kgo.RecordRetries, kgo.RecordDeliveryTimeout"},
 
+    {Setting::request_timeout, Library::java, "request.timeout.ms"},
+    {Setting::request_timeout, Library::librdkafka, "socket.timeout.ms"},
+    {Setting::request_timeout, Library::kafka_python, "request_timeout_ms"},
+    {Setting::request_timeout, Library::aiokafka, "request_timeout_ms"},
+    {Setting::request_timeout, Library::kafkajs, "requestTimeout"},
+    {Setting::request_timeout, Library::sarama, "Net.ReadTimeout"},
+    {Setting::request_timeout, Library::franz_go, "kgo.RequestTimeoutOverhead"},
+
     {Setting::key_partitioner, Library::java, "partitioner.class"},
     {Setting::key_partitioner, Library::librdkafka, "partitioner=murmur2_random"},
     {Setting::key_partitioner, Library::kafka_python, "partitioner"},

@@ -26,6 +26,7 @@ enum class Setting {
     idempotence,
     one_in_flight,
     long_retries,
+    request_timeout,
     key_partitioner,
     transactional_id,
     manual_commit,

@@ -88,6 +88,21 @@ Diagnosis cause_in_fencing(const Evidence& seen, const Suspects& suspects) {
     return {};
 }
 
+/// After a long wait for a failed broker, the coordinator has aborted the transaction or has never seen it.
+Diagnosis cause_in_transaction(const Evidence& seen, const Suspects& suspects) {
+    const SeenAction* refused = last_of(seen.transactions, [&](const SeenAction& it) {
+        return (is_fenced(it) || it.error == ErrorCode::invalid_txn_state) && suspects(it);
+    });
+    if (!refused) return {};
+
+    const SeenAction* previous = last_of(seen.transactions, [&](const SeenAction& it) {
+        return it.succeeded() && it.process() == refused->process() && it.time() < refused->time();
+    });
+    const Period stall{previous ? previous->time() : refused->time(), refused->time()};
+    if (stall.length() < reaction_time || !seen.fault_in(stall)) return {};
+    return likely(Cause::stalled_transaction, refused->time());
+}
+
 Diagnosis cause_in_bootstrap(const Evidence& seen, const Suspects& suspects) {
     const double now = suspects.period.end;
     const InstanceEvent* start = seen.last_event(InstanceEvent::Kind::started, {0, now}, suspects.instance);
@@ -243,6 +258,7 @@ const History::Denial* lasting_denial(const Evidence& seen, double time) {
 Diagnosis cause_of_exit(const Evidence& seen, std::optional<int> instance, double time) {
     const Suspects suspects{{time - reaction_time, time}, instance};
     if (const Diagnosis obstacle = find_obstacle(seen, suspects)) return obstacle;
+    if (const Diagnosis transaction = cause_in_transaction(seen, suspects)) return transaction;
 
     const auto may_be_fatal = [&](const SeenAction& it) { return !is_denied(it) && suspects(it); };
     const Commit* commit = last_of(seen.failed_commits, [&](const Commit& it) {
