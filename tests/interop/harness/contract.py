@@ -5,11 +5,11 @@ Each client is a program in peers/ that is started with the bootstrap addresses 
 
     produce TOPIC FIRST COUNT CODEC plain|idempotent
                                       Produce records from FIRST with acks=all: key k<n>, value <n>,
-                                      header by=contract.
+                                      header by=HEADER_VALUE.
     subscribe TOPIC GROUP MEMBERS classic|consumer
                                       Start MEMBERS consumers that read from the earliest offset and commit.
                                       A TOPIC that begins with ^ is a regular expression.
-    read COUNT                        Wait for COUNT distinct records and return them: k1=1/contract ...
+    read COUNT                        Wait for COUNT distinct records and return them: k1=1/HEADER_VALUE ...
     leave                             Commit and leave the group.
     transact TOPIC ID ROUNDS          Produce one record per transaction, back to back.
                                       Abort every second transaction.
@@ -57,16 +57,22 @@ LOCAL_METHODS = {
 }
 
 
+# The peers send the same header. librdkafka and kafka-python compress a batch only if that makes it smaller,
+# and on a busy machine each batch can have a single record.
+HEADER_VALUE = 'contract' * 16
+
+
 def records(first, count):
     """Returns numbered records in the format of clients.py."""
     return [
-        (b'k%d' % number, b'%d' % number, [('by', b'contract')]) for number in range(first, first + count)
+        (b'k%d' % number, b'%d' % number, [('by', HEADER_VALUE.encode())])
+        for number in range(first, first + count)
     ]
 
 
 def printed_records(first, count):
     """Returns the same records as a peer's `read` command prints them."""
-    return {f'k{number}={number}/contract' for number in range(first, first + count)}
+    return {f'k{number}={number}/{HEADER_VALUE}' for number in range(first, first + count)}
 
 
 class Contract:
@@ -153,10 +159,7 @@ def supports_codec(codec):
     def round_trip(case, topic):
         clients.create_topic(case.server, topic)
         case.peer.call('produce', topic, 0, 50, codec, 'plain')
-        # librdkafka and kafka-python send a batch uncompressed if compression would not make it smaller.
-        case.assertEqual(
-            {batch.codec for batch in segments.batches(case.data_dir, topic)} - {'none'}, {codec}
-        )
+        case.assertEqual({batch.codec for batch in segments.batches(case.data_dir, topic)}, {codec})
 
         clients.Confluent.produce(case.server, topic, records(50, 50), codec)
         case.assertEqual(clients.Confluent.consume(case.server, topic, 100), records(0, 100))

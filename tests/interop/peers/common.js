@@ -24,7 +24,7 @@ class Seen {
 
 function records (first, count) {
   return Array.from({ length: Number(count) }, (_, index) => String(Number(first) + index))
-    .map(number => ({ key: `k${number}`, value: number, headers: { by: 'contract' } }))
+    .map(number => ({ key: `k${number}`, value: number, headers: { by: 'contract'.repeat(16) } }))
 }
 
 // The admin verbs of ../harness/contract.py. `steps(name)` gives rows of [method, expected pattern, ...arguments].

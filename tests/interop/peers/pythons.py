@@ -44,7 +44,7 @@ class Client:
 
     def produce(self, topic, first, count, codec, kind):
         records = [
-            (b'k%d' % number, b'%d' % number, [('by', b'contract')])
+            (b'k%d' % number, b'%d' % number, [('by', b'contract' * 16)])
             for number in range(int(first), int(first) + int(count))
         ]
         self.writer.produce(self.server, topic, records, codec, **self.idempotence(kind == 'idempotent'))

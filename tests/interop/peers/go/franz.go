@@ -54,7 +54,7 @@ func (f *franz) produce(topic string, first, count int, codec string, idempotent
 	for n := first; n < first+count; n++ {
 		value := []byte(strconv.Itoa(n))
 		records = append(records, &kgo.Record{
-			Topic: topic, Key: append([]byte("k"), value...), Value: value, Headers: []kgo.RecordHeader{{Key: "by", Value: []byte("contract")}}})
+			Topic: topic, Key: append([]byte("k"), value...), Value: value, Headers: []kgo.RecordHeader{{Key: "by", Value: headerValue}}})
 	}
 	within, cancel := context.WithTimeout(context.Background(), requestTimeout)
 	defer cancel()

@@ -37,7 +37,7 @@ func (k *kafkaGo) produce(topic string, first, count int, codec string, idempote
 	var messages []kafka.Message
 	for n := first; n < first+count; n++ {
 		value := strconv.Itoa(n)
-		messages = append(messages, kafka.Message{Key: []byte("k" + value), Value: []byte(value), Headers: []kafka.Header{{Key: "by", Value: []byte("contract")}}})
+		messages = append(messages, kafka.Message{Key: []byte("k" + value), Value: []byte(value), Headers: []kafka.Header{{Key: "by", Value: headerValue}}})
 	}
 	// As in kafka-go's README: the first write to a topic that is being auto-created may fail.
 	err := writer.WriteMessages(context.Background(), messages...)

@@ -13,6 +13,8 @@ import (
 
 var errMissing = errors.New("the library has no such thing")
 
+var headerValue = []byte(strings.Repeat("contract", 16))
+
 type client interface {
 	produce(topic string, first, count int, codec string, idempotent bool) error
 	subscribe(topic, group string, members int, protocol string) error

@@ -67,7 +67,7 @@ func (s *shared) produce(topic string, first, count int, codec string, idempoten
 		value := strconv.Itoa(n)
 		messages = append(messages, &sarama.ProducerMessage{
 			Topic: topic, Key: sarama.StringEncoder("k" + value), Value: sarama.StringEncoder(value),
-			Headers: []sarama.RecordHeader{{Key: []byte("by"), Value: []byte("contract")}}})
+			Headers: []sarama.RecordHeader{{Key: []byte("by"), Value: headerValue}}})
 	}
 	return s.producers[kind].SendMessages(messages)
 }

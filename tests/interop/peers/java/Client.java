@@ -64,7 +64,7 @@ public class Client implements Function<String[], String> {
         for (int number = first; number < first + count; ++number) {
             String value = String.valueOf(number);
             ProducerRecord<String, String> record = new ProducerRecord<>(topic, "k" + value, value);
-            record.headers().add("by", "contract".getBytes());
+            record.headers().add("by", "contract".repeat(16).getBytes());
             sent.add(producer.send(record));
         }
 
