@@ -10,8 +10,12 @@ using OffsetsByPartition = std::map<std::pair<std::string, std::int32_t>, std::i
 
 /// Whether a process began a new group, after another process had used a different one.
 Diagnosis changed_group(const Evidence& seen) {
+    std::set<std::pair<std::int32_t, std::string_view>> examined;
     for (const auto& stored : seen.offset_fetches) {
         if (stored->offset >= 0 || stored.time() < seen.history.steps.start) continue;
+
+        // An application can ask for its offsets in every round of its loop.
+        if (!examined.emplace(stored.process(), stored->group).second) continue;
 
         std::set<std::string> former;
         const auto collect = [&](const auto& actions) {
