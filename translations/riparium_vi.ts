@@ -5261,10 +5261,6 @@ The oldest 40 orders have been deleted. The old topic now holds `order-40` to `o
         <translation>Consumer seek tới cuối thay vì tiếp tục từ offset đã commit. Hãy bỏ lệnh seek, và commit với %1 cố định.</translation>
     </message>
     <message>
-        <source>The consumer seeks back to records that its group has committed. Remove the seek, so that it continues at the committed offset.</source>
-        <translation>Consumer seek về các bản ghi mà group đã commit. Hãy bỏ lệnh seek để nó tiếp tục từ offset đã commit.</translation>
-    </message>
-    <message>
         <source>Each start uses a new consumer group, which has no committed offsets. Give all instances the same fixed %1.</source>
         <translation>Mỗi lần khởi động dùng một consumer group mới, chưa có offset nào được commit. Hãy cho mọi instance cùng một %1 cố định.</translation>
     </message>
@@ -8425,6 +8421,18 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
     <message>
         <source>A transaction waited for a failed broker, and then ended with a fatal error. Keep %1 far below the transaction timeout, and create a new producer after such an error.</source>
         <translation>Một transaction đã chờ một broker bị lỗi, rồi kết thúc bằng lỗi nghiêm trọng. Hãy đặt %1 thấp hơn nhiều so với thời gian chờ của transaction, và tạo producer mới sau lỗi như vậy.</translation>
+    </message>
+    <message>
+        <source>The consumer seeks back to records that its group has committed. Remove the seek, unless it restores your own checkpoint or retries a record. In that case, turn off automatic commits.</source>
+        <translation>Consumer seek về các bản ghi mà group đã commit. Hãy bỏ lệnh seek, trừ khi nó khôi phục checkpoint của riêng bạn hoặc thử lại một bản ghi. Khi đó, hãy tắt commit tự động.</translation>
+    </message>
+    <message>
+        <source>Some had already been committed.</source>
+        <translation>Một số đã được commit từ trước.</translation>
+    </message>
+    <message>
+        <source>A quota may have held its heartbeats back.</source>
+        <translation>Có thể một quota đã làm chậm các heartbeat của nó.</translation>
     </message>
 </context>
 <context>

@@ -398,7 +398,7 @@ private slots:
                 {"one", warning, "1 time", [](Script& s) { poll_too_late(throttle_write(s, 5000)); }},
                 {"two", failed, "2 times",
                  [](Script& s) { poll_too_late(poll_too_late(throttle_write(s, 5000))); }},
-                {"expired sessions", warning, "sent no heartbeat",
+                {"expired sessions", warning, "A quota may",
                  [](Script& s) { expire_while_throttled(expire_while_throttled(s)); }},
                 {"an expired session, and a late poll long after it", failed, "max.poll.interval.ms",
                  [](Script& s) { poll_too_late(expire_while_throttled(s).wait(60)); }},
@@ -414,11 +414,11 @@ private slots:
                            {
                                {"a crash before the commit", passed, "1 duplicated",
                                 [](Script& s) { s.fetch(0).write(0).restart().fetch(0).write(10); }},
-                               {"a seek", warning, "Remove the seek",
+                               {"a seek", warning, "already been committed",
                                 [](Script& s) { s.process(0).restart().fetch(0).write(10); }},
-                               {"a new group", warning, "new consumer group",
+                               {"a new group of a sink with its own checkpoint", passed, "1 duplicated",
                                 [](Script& s) {
-                                    s.process(0).restart().group = "billing-2";
+                                    s.fetch_offset(-1).fetch(0).write(0).restart().group = "billing-2";
                                     s.fetch_offset(-1).fetch(0).write(10);
                                 }},
                            });

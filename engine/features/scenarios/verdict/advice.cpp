@@ -205,8 +205,9 @@ Text Adviser::on_offsets() const {
                     "seek, and commit under a fixed %1.",
                     spell(consumer_, Setting::group_id));
     case Cause::seek_back:
-        return Text("The consumer seeks back to records that its group has committed. Remove the seek, so "
-                    "that it continues at the committed offset.");
+        return Text("The consumer seeks back to records that its group has committed. Remove the seek, "
+                    "unless it restores your own checkpoint or retries a record. In that case, turn off "
+                    "automatic commits.");
     case Cause::new_group_id:
         return Text("Each start uses a new consumer group, which has no committed offsets. Give all "
                     "instances the same fixed %1.",

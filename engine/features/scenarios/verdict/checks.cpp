@@ -283,9 +283,10 @@ Check check_duplicates(const Evidence& seen, const Findings& found, Check check)
 
     // At-least-once delivery needs to repeat only the records that were not committed.
     const Diagnosis cause = prevailing_cause(seen, found.duplicated.samples, cause_of_duplicate);
-    if (cause.is_certain && is_one_of(cause, {Cause::seek_back, Cause::new_group_id}))
-        return check.set(State::warning, detail).because(cause);
-    return check.set(State::passed, detail);
+    if (cause.cause != Cause::seek_back || !cause.is_certain) return check.set(State::passed, detail);
+
+    const Text reason("Some had already been committed.");
+    return check.set(State::warning, Text::join({detail, reason})).because(cause);
 }
 
 Check check_delivery(const Evidence& seen) {
@@ -416,7 +417,10 @@ Check check_rebalances(const Evidence& seen) {
     const Text detail = Text::plural(evictions.size(), "A running consumer lost its partitions %n time.",
                                      "A running consumer lost its partitions %n times.");
     const Eviction* own = first_of(evictions, std::not_fn(&Eviction::is_throttled));
-    if (!own) return check.set(State::warning, detail).because(evictions.front());
+    if (!own) {
+        const Text reason("A quota may have held its heartbeats back.");
+        return check.set(State::warning, Text::join({detail, reason})).because(evictions.front());
+    }
 
     // A throttled write can block a correct consumer once.
     const Period busy{*own->time - reaction_time, *own->time};
