@@ -311,7 +311,8 @@ bool kill_in_backlog(RunContext& run, int victim, const Round& round) {
         run.wait(500ms); // The backlog reaches the brokers.
     }
 
-    std::this_thread::sleep_for(round.pick(std::vector{10ms, 25ms, 50ms}));
+    // A consumer that collects a batch starts its work only when its poll times out.
+    std::this_thread::sleep_for(round.pick(std::vector{10ms, 50ms, 250ms}));
     run.deployment.kill(victim);
     return true;
 }

@@ -134,7 +134,7 @@ while not stopping.is_set():
     for record in records:
         if 'offset-first' in TRAITS:
             os.truncate(f'offset{record.partition()}', record.offset() + 1)
-            stopping.wait(0.002)  # Stands for the latency of a database.
+            stopping.wait(0.005)  # The latency of a database. A backlog takes longer than one poll.
 
         order = read_order(record)
         if order and 'database' in TRAITS:
