@@ -8,7 +8,7 @@
 #include "session/admin/plans/plan_journal.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/data_dir.h"
-#include "session/local/event_history_file.h"
+#include "session/local/history/event_history_file.h"
 #include "session/local/extension.h"
 #include "session/local/faults/loss_list.h"
 #include "session/local/faults/replaced_quotas.h"

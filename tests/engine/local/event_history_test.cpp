@@ -4,7 +4,7 @@
 #include "session/ipc/served_cluster.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/embedded_cluster.h"
-#include "session/local/event_history_file.h"
+#include "session/local/history/event_history_file.h"
 #include "support/test_program.h"
 #include "watcher.h"
 

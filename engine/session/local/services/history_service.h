@@ -3,7 +3,7 @@
 // and the denied requests survive a restart. It registers no commands. Thread: control.
 
 #include "session/local/cluster_context.h"
-#include "session/local/event_history_file.h"
+#include "session/local/history/event_history_file.h"
 
 namespace local {
 

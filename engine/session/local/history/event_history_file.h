@@ -2,7 +2,7 @@
 // EventHistoryFile stores an EventHistory in a cluster's data folder, with mode 0600. Writes are queued by
 // one thread and carried out by flush() on any other.
 
-#include "session/local/event_history.h"
+#include "session/local/history/event_history.h"
 
 #include <atomic>
 #include <filesystem>

@@ -1,4 +1,4 @@
-#include "session/local/event_history_file.h"
+#include "session/local/history/event_history_file.h"
 
 #include "base/log.h"
 #include "platform/posix_disk.h"

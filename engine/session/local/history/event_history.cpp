@@ -1,4 +1,4 @@
-#include "session/local/event_history.h"
+#include "session/local/history/event_history.h"
 
 #include "base/crc32c.h"
 #include "session/ipc/codec.h"
