@@ -58,21 +58,38 @@ void copy_file_access(const struct stat& original, int descriptor) {
     ::fchmod(descriptor, mode); // If this fails, the file stays private.
 }
 
-/// Without `original`, the file is private.
+/// Without `original`, the file stays private.
+bool fill_file(const Descriptor& file, std::string_view content, const struct stat* original) {
+    if (file && original) copy_file_access(*original, file.get());
+    return file && write_all(file.get(), content) && ::fdatasync(file.get()) == 0;
+}
+
+/// The file gets its name only once it is complete, so a killed writer leaves no secret behind. A file system
+/// without O_TMPFILE, such as NFS, has the name from the start.
+bool create_complete_file(const fs::path& path, std::string_view content, const struct stat* original) {
+    constexpr mode_t mode = S_IRUSR | S_IWUSR;
+    const fs::path folder = path.has_parent_path() ? path.parent_path() : ".";
+
+    if (const Descriptor unnamed{::open(folder.c_str(), O_WRONLY | O_TMPFILE | O_CLOEXEC, mode)}) {
+        if (!fill_file(unnamed, content, original)) return false;
+
+        const std::string link = fmt::format("/proc/self/fd/{}", unnamed.get());
+        if (::linkat(AT_FDCWD, link.c_str(), AT_FDCWD, path.c_str(), AT_SYMLINK_FOLLOW) == 0) return true;
+    }
+
+    const Descriptor named{::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode)};
+    return fill_file(named, content, original);
+}
+
 base::Result<> replace_with_access(const fs::path& path, std::string_view content,
                                    const struct stat* original) {
     fs::path temporary = path;
     temporary += ".tmp";
     ::unlink(temporary.c_str()); // A file left by a crash may have the wrong mode.
-    {
-        const Descriptor file{
-            ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR)};
-        if (file && original) copy_file_access(*original, file.get());
-        if (file.get() < 0 || !write_all(file.get(), content) || ::fdatasync(file.get()) != 0) {
-            const base::Error error = private_file_error("written", path);
-            ::unlink(temporary.c_str());
-            return error;
-        }
+    if (!create_complete_file(temporary, content, original)) {
+        const base::Error error = private_file_error("written", path);
+        ::unlink(temporary.c_str());
+        return error;
     }
 
     if (::rename(temporary.c_str(), path.c_str()) != 0 || !sync_folder(path.parent_path()))
