@@ -59,7 +59,8 @@ base::Result<AccountStore> load_account_store(const fs::path& account) {
 
     auto document = base::parse_object(base::as_text(*bytes));
     if (document) {
-        const auto supported = local::check_format_version(file, *document, local::account_store_version);
+        const auto supported =
+            base::check_stored_version(file.string(), *document, local::account_store_version);
         if (!supported) return supported.error();
     }
 

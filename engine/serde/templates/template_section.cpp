@@ -1,5 +1,6 @@
 #include "serde/templates/template_section.h"
 
+#include "base/stored_format.h"
 #include "base/text.h"
 #include "base/utf8.h"
 #include "serde/templates/built_in_templates.h"
@@ -145,6 +146,11 @@ base::Result<std::vector<RecordTemplate>> parse_template_section(std::string_vie
     DocumentErrors errors{file, std::nullopt};
     const DocumentField root(*tree, errors);
     root.members(); // Requires an object without repeated keys.
+
+    constexpr std::int64_t template_file_version = 1;
+    const std::int64_t version = root["version"] ? root["version"].integer(1, INT32_MAX) : 1;
+    if (const auto supported = base::check_stored_version(file, version, template_file_version); !supported)
+        return supported.error();
 
     std::vector<RecordTemplate> templates;
     if (root[templates_key]) templates = read_template_section(root[templates_key]);

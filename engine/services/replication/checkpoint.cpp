@@ -1,5 +1,7 @@
 #include "services/replication/checkpoint.h"
 
+#include "base/stored_format.h"
+
 #include <algorithm>
 #include <numeric>
 
@@ -81,10 +83,10 @@ std::vector<base::Byte> encode(const Checkpoint& checkpoint) {
     return std::move(writer.out);
 }
 
-std::optional<Checkpoint> decode_checkpoint(base::Bytes bytes) {
+base::Result<Checkpoint> decode_checkpoint(base::Bytes bytes, const std::string& source) {
     CheckpointReader reader{bytes, true};
-    const std::int64_t version = reader.number(1);
-    if (version != checkpoint_format_version) return std::nullopt;
+    const auto supported = base::check_stored_version(source, reader.number(1), checkpoint_format_version);
+    if (!supported) return supported.error();
 
     Checkpoint checkpoint;
     checkpoint.run = reader.number();
@@ -104,7 +106,8 @@ std::optional<Checkpoint> decode_checkpoint(base::Bytes bytes) {
         position.batch_crc = static_cast<std::uint32_t>(reader.number());
     checkpoint.masks_fingerprint = base::as_text(reader.bytes());
 
-    if (!reader.valid || !reader.rest.empty()) return std::nullopt;
+    if (!reader.valid || !reader.rest.empty())
+        return base::Error(base::ErrorCategory::corruption, source + " is damaged.");
     checkpoint.syncs = OffsetSyncs(std::move(runs));
     return checkpoint;
 }

@@ -39,8 +39,8 @@ struct Checkpoint {
 };
 
 std::vector<base::Byte> encode(const Checkpoint& checkpoint);
-/// Returns nullopt if the bytes are malformed or of another version.
-std::optional<Checkpoint> decode_checkpoint(base::Bytes bytes);
+/// Fails if the bytes are malformed or of a newer version. The error begins with `source`.
+base::Result<Checkpoint> decode_checkpoint(base::Bytes bytes, const std::string& source);
 
 /// Decides where one partition's copy continues.
 class ResumeSearch {

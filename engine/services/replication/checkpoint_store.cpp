@@ -173,8 +173,9 @@ void CheckpointStore::apply(const records::RecordView& record, const CheckpointC
             auto& original = overridden_[topic][line.substr(0, equals)];
             if (equals != std::string::npos) original = line.substr(equals + 1);
         }
-    } else if (visit && !key.starts_with('/')) {
-        if (auto checkpoint = decode_checkpoint(value)) visit(std::string(key), std::move(*checkpoint));
+    } else if (visit && record.value && !key.starts_with('/')) {
+        const std::string source = fmt::format("A checkpoint of {} in {}", key, checkpoint_topic);
+        visit(std::string(key), decode_checkpoint(value, source));
     }
 }
 

@@ -23,7 +23,7 @@ public:
     std::int64_t run() const { return run_; }
     std::int64_t producer_id() const { return producer_id_; }
 
-    using CheckpointCallback = std::function<void(const std::string& partition, Checkpoint)>;
+    using CheckpointCallback = std::function<void(const std::string& partition, base::Result<Checkpoint>)>;
     /// Reads the whole topic, oldest first.
     void load(const CheckpointCallback& visit);
     /// Reads what is saved after the last load(), while the result exists.

@@ -54,10 +54,11 @@ void Pipeline::start() {
         names.insert(lane.target.name());
     }
 
-    watcher_ =
-        store_.watch([names, run = store_.run()](const std::string& partition, const Checkpoint& saved) {
-            if (saved.run > run && names.contains(partition)) throw superseded_error(partition);
-        });
+    watcher_ = store_.watch([names, run = store_.run()](const std::string& partition,
+                                                        const base::Result<Checkpoint>& saved) {
+        const bool is_later = saved ? saved->run > run : saved.error().is(base::ErrorCategory::not_supported);
+        if (is_later && names.contains(partition)) throw superseded_error(partition);
+    });
 
     Fetcher::Callbacks callbacks;
     callbacks.wants = [this](std::size_t index) {

@@ -111,9 +111,17 @@ std::set<std::string> load_checkpoints(CopyState& state, CheckpointStore* store,
         searches.try_emplace(targets[i].name(), std::move(fresh), starts[i]);
     }
 
-    const auto observe = [&](const std::string& partition, Checkpoint saved) {
-        if (const auto search = searches.find(partition); search != searches.end())
-            search->second.observe(std::move(saved));
+    // Without its checkpoint, a partition that has records is refused below.
+    const auto observe = [&](const std::string& partition, base::Result<Checkpoint> saved) {
+        const auto search = searches.find(partition);
+        if (search == searches.end()) return;
+
+        if (saved)
+            search->second.observe(std::move(*saved));
+        else if (saved.error().is(base::ErrorCategory::not_supported))
+            throw CopyError{saved.error().detail};
+        else
+            state.warn(saved.error().detail);
     };
     if (store) store->load(observe);
 

@@ -113,6 +113,15 @@ private slots:
         }
     }
 
+    void a_member_of_a_newer_build_is_saved_again() {
+        base::JsonObject newer = document_;
+        base::make_at(newer, "settings.requireMfa") = true;
+
+        gateway::AccountStore store = gateway::read_store(newer).value();
+        store.settings.strict = !store.settings.strict;
+        QVERIFY(base::flag_at(gateway::store_document(store), "settings.requireMfa"));
+    }
+
     void a_value_of_the_wrong_type_anywhere_is_rejected_or_harmless() {
         base::Json damaged = document_;
         int rejected = 0;

@@ -69,11 +69,11 @@ private slots:
         QVERIFY(!local::takes_default_port(temporary, {true, true, true}));
     }
 
-    void a_new_cluster_replaces_an_owner_of_an_earlier_build() {
+    void a_new_cluster_replaces_an_owner_that_this_build_cannot_start() {
         const std::filesystem::path root = dir_->path().toStdString();
         const local::DefaultPortFile port_file(root / "state");
         std::filesystem::create_directory(root / "old");
-        std::ofstream(root / "old/nodes.json") << "{\"version\": 1}";
+        std::ofstream(root / "old/nodes.json") << "{\"version\": 99}";
         QVERIFY(port_file.assign(root / "old", false));
 
         QVERIFY(port_file.assign_if_unowned(root / "existing", false, false));

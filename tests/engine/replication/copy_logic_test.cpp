@@ -172,7 +172,7 @@ private slots:
 
             Checkpoint checkpoint = checkpoint_at({Position()});
             if (convert(fetched({source_batch({0}), batch, source_batch({6})}), checkpoint))
-                QVERIFY(decode_checkpoint(encode(checkpoint)));
+                QVERIFY(decode_checkpoint(encode(checkpoint), "It"));
             else
                 ++rejected;
         }
@@ -201,13 +201,13 @@ private slots:
         checkpoint.syncs.record_copied({1, 0, 2});
 
         const auto bytes = encode(checkpoint);
-        const Checkpoint decoded = *decode_checkpoint(bytes);
+        const Checkpoint decoded = *decode_checkpoint(bytes, "It");
         QCOMPARE(decoded.positions, checkpoint.positions);
         QCOMPARE(decoded.syncs.runs(), checkpoint.syncs.runs());
         QCOMPARE(decoded.target_id, checkpoint.target_id);
 
         for (std::size_t size = 0; size < bytes.size(); ++size)
-            QVERIFY(!decode_checkpoint(base::Bytes(bytes).first(size)));
+            QVERIFY(!decode_checkpoint(base::Bytes(bytes).first(size), "It"));
     }
     void a_copy_resumes_at_the_announced_position_where_the_target_ends() {
         Checkpoint earlier = checkpoint_at({{0, 0, -1}, {15, 10, 3}, {30, 20, 3}});
@@ -223,10 +223,10 @@ private slots:
         QCOMPARE(search.result().syncs.runs().size(), std::size_t{1});
         QCOMPARE(search.result().floor(25).target, 10);
     }
-    void a_checkpoint_of_another_version_is_not_read() {
+    void a_checkpoint_of_a_newer_version_is_refused() {
         auto bytes = encode(checkpoint_at({{3, 2, 1, 77}}));
-        bytes[7] = 2;
-        QVERIFY(!decode_checkpoint(bytes));
+        bytes[7] = 99;
+        VERIFY_FAILS_WITH(decode_checkpoint(bytes, "It"), "It was written by a newer Riparium");
     }
     void the_last_batch_decides_between_two_announcements() {
         ResumeSearch search(checkpoint_at({{0, 10, -1}}, 5), 0);

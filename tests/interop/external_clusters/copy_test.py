@@ -399,6 +399,16 @@ class CopyTest(unittest.TestCase):
         )
         self.assertEqual(committed(self.target.bootstrap, 'behind', topic, 1), {0: 5})
 
+    def test_the_checkpoint_of_a_newer_build_stops_only_its_own_topic(self):
+        for topic in 'ahead', 'beside':
+            self.write(self.source, clients.create_topic(self.source, topic), [b'1'])
+        self.copy('beside')
+        self.write(self.target, '__riparium_copy', [struct.pack('>q', 99)], key='ahead-0')
+
+        self.assertIn('written by a newer Riparium', str(self.copy('ahead', code=1)))
+        self.assertEqual(self.contents(self.target, 'ahead'), [])
+        self.copy('beside')
+
     def test_newest_is_kept_if_the_copy_was_killed_between_its_first_checkpoints(self):
         topic = clients.create_topic(self.source, 'halfway', 2)
         for partition in range(2):

@@ -1,4 +1,4 @@
-"""Checks that every way of opening a folder of another format version refuses it, and leaves it untouched."""
+"""Checks that every way of opening a folder of a newer format version refuses it, and leaves it untouched."""
 
 import json
 import os
@@ -9,10 +9,9 @@ from harness.server import Folder, Server, run_cli
 
 FOLDER_VERSION, ACCOUNT_VERSION = 2, 6
 NEWER = 'written by a newer Riparium (format version 99'
-EARLIER = 'written by an earlier build of Riparium'
 
 
-class OtherFormat(unittest.TestCase):
+class NewerFormat(unittest.TestCase):
     def setUp(self):
         self.folder = pathlib.Path(self.enterContext(Folder()))
         self.document, self.data = self.folder / 'shop.yaml', self.folder / 'shop.data'
@@ -31,12 +30,12 @@ class OtherFormat(unittest.TestCase):
             for path in self.folder.rglob('*')
         }
 
-    def assert_refused(self, *words, message=NEWER, **options):
+    def assert_refused(self, *words, **options):
         with self.subTest(words):
             before = self.snapshot()
             done = run_cli(*words, code=None, **options)
             self.assertNotEqual(done.returncode, 0)
-            self.assertEqual(done.stderr.count(message), 1, done.stderr)
+            self.assertEqual(done.stderr.count(NEWER), 1, done.stderr)
             self.assertEqual(self.snapshot(), before)
 
     def test_no_command_uses_the_folder(self):
@@ -59,20 +58,11 @@ class OtherFormat(unittest.TestCase):
         self.assert_refused('cluster', 'delete', self.data, '--yes')
         self.assert_refused('cluster', 'clone', '--from', self.data, self.folder / 'clone.yaml')
 
-    def test_the_folder_of_an_earlier_build_is_refused(self):
-        self.create_cluster()
-        nodes = self.data / 'nodes.json'
-        nodes.write_text(json.dumps({**json.loads(nodes.read_text()), 'version': FOLDER_VERSION - 1}))
-
-        self.assert_refused('serve', self.document, message=EARLIER)
-        self.assert_refused('approval', 'list', self.document, message=EARLIER)
-        self.assert_refused('cluster', 'export-kafka', '--data-dir', self.data, message=EARLIER)
-        self.assert_refused('cluster', 'delete', self.data, '--yes', message=EARLIER)
-
     def test_each_file_with_a_version_counts(self):
         self.create_cluster()
         contents = {
-            name: '{"version": 99}' for name in ('losses.json', 'security/keyring.json', 'aws/account.json')
+            name: '{"version": 99}'
+            for name in ('losses.json', 'events.jsonl', 'security/keyring.json', 'aws/account.json')
         }
         contents['nodes.json'] = json.dumps({'version': FOLDER_VERSION, 'layout': {'version': 99}})
         contents['broker-1/meta.properties'] = 'version=99'
@@ -88,15 +78,10 @@ class OtherFormat(unittest.TestCase):
     def test_an_account_is_refused_for_its_own_version_or_that_of_a_cluster(self):
         account = self.folder / 'account'
         (account / 'clusters/shop.data').mkdir(parents=True)
-        for of_account, of_cluster, message in (
-            (99, FOLDER_VERSION, NEWER),
-            (ACCOUNT_VERSION - 1, FOLDER_VERSION, EARLIER),
-            (ACCOUNT_VERSION, 99, NEWER),
-            (ACCOUNT_VERSION, FOLDER_VERSION - 1, EARLIER),
-        ):
+        for of_account, of_cluster in (99, FOLDER_VERSION), (ACCOUNT_VERSION, 99):
             (account / 'account.json').write_text(f'{{"version": {of_account}}}')
             (account / 'clusters/shop.data/nodes.json').write_text(f'{{"version": {of_cluster}}}')
-            self.assert_refused('aws', 'serve', '--data-dir', account, message=message)
+            self.assert_refused('aws', 'serve', '--data-dir', account)
 
 
 if __name__ == '__main__':

@@ -3,8 +3,6 @@
 #include "base/assert.h"
 #include "session/local/topology/data_format.h"
 
-#include <fmt/format.h>
-
 namespace gateway {
 namespace {
 
@@ -95,11 +93,6 @@ void AccountStore::fields(base::JsonFields& f) {
 }
 
 base::Result<AccountStore> read_store(base::JsonObject document) {
-    if (base::number_at(document, "version") != local::account_store_version) {
-        return base::Error(base::ErrorCategory::invalid_argument,
-                           fmt::format("version must be {}.", local::account_store_version));
-    }
-
     const base::Json json(std::move(document));
     AccountStore store;
     if (const auto read = base::read_json(json, store, {}); !read) return read.error();
@@ -114,6 +107,8 @@ base::Result<AccountStore> read_store(base::JsonObject document) {
     if (const auto checked = store.firehose.check(); !checked) return checked.error();
     if (const auto checked = store.msk.check(); !checked) return checked.error();
     if (const auto checked = store.connect.check(); !checked) return checked.error();
+
+    store.unknown_members = base::unknown_members(json.get_object(), store_document(store));
     return store;
 }
 
@@ -124,6 +119,8 @@ base::JsonObject store_document(const AccountStore& store) {
         RIPARIUM_ASSERT(store.msk.clusters.contains(arn), "a scalable target has outlived its cluster");
         document.at("clusters").at(arn).as_object()["scaling"] = base::to_json(scaling);
     }
+
+    base::restore_unknown_members(document, store.unknown_members);
     return document;
 }
 

@@ -82,6 +82,7 @@ struct AccountStore {
     LogsStore logs;
     AutoScalingStore auto_scaling;
     std::vector<Placeholder> placeholders; ///< Oldest first.
+    base::JsonObject unknown_members;      ///< From a newer build. They are saved again.
 
     /// Also erases the cluster's scalable target.
     void erase_cluster(const std::string& arn);
@@ -92,8 +93,9 @@ struct AccountStore {
     bool operator==(const AccountStore&) const = default;
 };
 
-/// Reads the content of account.json, which is untrusted. Fails on another version, a member of the wrong
-/// type or a broken invariant; the error says which. The caller must confine the paths (account_folder.h).
+/// Reads the content of account.json, which is untrusted. Fails on a member of the wrong type or a broken
+/// invariant; the error says which. The caller must check the version and confine the paths
+/// (account_folder.h).
 base::Result<AccountStore> read_store(base::JsonObject document);
 /// Returns the content of account.json.
 base::JsonObject store_document(const AccountStore& store);

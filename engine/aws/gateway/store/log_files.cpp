@@ -1,5 +1,7 @@
 #include "aws/gateway/store/log_files.h"
 
+#include "platform/damaged_files.h"
+
 #include <algorithm>
 #include <charconv>
 #include <fmt/format.h>
@@ -20,10 +22,14 @@ void LogStream::fields(base::JsonFields& f) {
 
 std::map<std::string, LogStream> LogFiles::streams() const {
     std::map<std::string, LogStream> all;
-    const auto bytes = platform::read_file(disk_, folder_ / streams_file);
-    const auto json = bytes ? base::parse_object(base::as_text(*bytes)) : std::nullopt;
-    if (json && !base::read_json(*json, all, {})) all.clear();
-    return all;
+    const std::filesystem::path file = folder_ / streams_file;
+    const auto bytes = platform::read_file(disk_, file);
+    if (!bytes) return all;
+
+    const auto json = base::parse_object(base::as_text(*bytes));
+    if (json && base::read_json(*json, all, {})) return all;
+    (void)platform::set_aside_damaged(file, "it is not a list of log streams");
+    return {};
 }
 
 base::Result<> LogFiles::save(const std::map<std::string, LogStream>& streams) {

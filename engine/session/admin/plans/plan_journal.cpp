@@ -1,5 +1,6 @@
 #include "session/admin/plans/plan_journal.h"
 
+#include "base/stored_format.h"
 #include "platform/files.h"
 #include "platform/private_files.h"
 
@@ -11,6 +12,7 @@ namespace {
 
 constexpr const char* plan_request_name = "plan-request.json";
 constexpr std::size_t max_journal_bytes = std::size_t{256} << 20U;
+constexpr std::int64_t plan_journal_version = 1;
 
 } // namespace
 
@@ -21,6 +23,11 @@ std::string PlanJournal::read(const char* name) {
     if (folder_.empty()) return {};
     const auto bytes = platform::read_file(disk_, folder_ / name, max_journal_bytes);
     return bytes ? std::string(base::as_text(*bytes)) : std::string();
+}
+
+base::Result<> PlanJournal::check_version(const char* name, std::string_view text) const {
+    const base::JsonObject content = base::parse_object(text).value_or(base::JsonObject());
+    return base::check_stored_version((folder_ / name).string(), content, plan_journal_version);
 }
 
 base::Result<> PlanJournal::write(const char* name, std::string_view text, bool is_durable) {
@@ -35,6 +42,9 @@ platform::Descriptor PlanJournal::open_lock() const {
 }
 
 base::Result<bool> PlanJournal::try_lock() {
+    if (const auto supported = check_version(plan_journal_name, read(plan_journal_name)); !supported)
+        return supported.error();
+
     if (!is_shared_ || lock_) return true;
     if (folder_.empty()) {
         return base::Error(base::ErrorCategory::io,
@@ -61,7 +71,10 @@ base::Result<PlanRecord> PlanJournal::load() {
     const base::Error no_plan(base::ErrorCategory::not_found, "This cluster has no plan.");
     if (folder_.empty() || !disk_.exists(folder_ / plan_journal_name)) return no_plan;
 
-    std::optional<PlanRecord> record = parse_plan_record(read(plan_journal_name));
+    const std::string text = read(plan_journal_name);
+    if (const auto supported = check_version(plan_journal_name, text); !supported) return supported.error();
+
+    std::optional<PlanRecord> record = parse_plan_record(text);
     if (!record) {
         (void)disk_.remove(folder_ / plan_status_name); // It would hide the damage from read_status().
         return base::Error(base::ErrorCategory::corruption,
@@ -85,8 +98,9 @@ std::optional<PlanStatus> PlanJournal::read_status() {
     if (is_shared_) guard.emplace(folder_);
     const bool runs_elsewhere = is_shared_ && !lock_ && !open_lock();
 
-    std::optional<PlanStatus> status = parse_plan_status(read(plan_status_name));
-    if (!status || status->cluster_id != cluster_id_) {
+    const std::string text = read(plan_status_name);
+    std::optional<PlanStatus> status = parse_plan_status(text);
+    if (!status || status->cluster_id != cluster_id_ || !check_version(plan_status_name, text)) {
         auto record = load();
         if (!record && record.error().is(base::ErrorCategory::not_found)) return std::nullopt;
         if (!record)

@@ -19,7 +19,7 @@ public:
     /// Without `is_shared`, the caller has the folder to itself. The files of another cluster are ignored.
     PlanJournal(std::filesystem::path folder, std::string cluster_id, bool is_shared);
 
-    /// Returns false if another process or session holds the lock.
+    /// Returns false if another process or session holds the lock. Fails if a newer Riparium wrote the plan.
     base::Result<bool> try_lock();
     void unlock() { lock_ = platform::Descriptor(); }
 
@@ -41,6 +41,7 @@ public:
 private:
     /// Returns an empty string if the file cannot be read.
     std::string read(const char* name);
+    base::Result<> check_version(const char* name, std::string_view text) const;
     base::Result<> write(const char* name, std::string_view text, bool is_durable);
     platform::Descriptor open_lock() const;
 

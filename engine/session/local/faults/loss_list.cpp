@@ -2,7 +2,6 @@
 #include "session/local/topology/data_format.h"
 
 #include <boost/json.hpp>
-#include <fmt/format.h>
 
 namespace local {
 
@@ -66,16 +65,14 @@ base::Result<std::vector<PartitionLossState>> load_losses(platform::Disk& disk,
 
     try {
         const json::value root = json::parse(base::as_text(*content));
-        if (const auto supported = check_format_version(path, root.as_object(), loss_list_version);
+        if (const auto supported =
+                base::check_stored_version(path.string(), root.as_object(), loss_list_version);
             !supported)
             return supported.error();
         for (const json::value& entry : root.at("partitions").as_array())
             partitions.push_back(loss_state_from_json(entry));
     } catch (const std::exception& error) {
-        return base::Error(
-            base::ErrorCategory::io,
-            fmt::format("{} cannot be read ({}), so record losses from before this start are not reported.",
-                        path.string(), error.what()));
+        return base::Error(base::ErrorCategory::corruption, error.what());
     }
     return partitions;
 }

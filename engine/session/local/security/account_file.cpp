@@ -31,7 +31,8 @@ base::Result<base::JsonObject> read_account_store(const std::filesystem::path& a
     auto store = read_json_object(file);
     if (!store) return store;
 
-    if (const auto supported = check_format_version(file, *store, account_store_version); !supported)
+    if (const auto supported = base::check_stored_version(file.string(), *store, account_store_version);
+        !supported)
         return supported.error();
     return store;
 }

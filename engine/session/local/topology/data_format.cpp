@@ -5,13 +5,14 @@
 #include "kafka/controller/quorum_state.h"
 #include "platform/posix_disk.h"
 #include "session/local/faults/loss_list.h"
+#include "session/local/history/event_history.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/at_rest.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_list.h"
 
 #include <cstdlib>
-#include <fmt/format.h>
+#include <fstream>
 
 namespace local {
 
@@ -23,7 +24,6 @@ struct VersionedFile {
     fs::path path;
     std::int64_t supported = 0;
     std::string_view member = "version";
-    bool is_kafka_format = false; ///< Its reader handles the lower versions that Apache Kafka defines.
 };
 
 std::vector<fs::path> subfolders_of(const fs::path& folder) {
@@ -41,14 +41,15 @@ std::vector<VersionedFile> versioned_files_of(const fs::path& folder) {
         {folder / node_list_name, document_version, "layout.version"},
         {folder / node_list_name, document_version, "document.version"},
         {folder / loss_list_name, loss_list_version},
+        {folder / event_history_name, event_history_version},
         {folder / keyring_file, crypto::keyring_version},
         {folder / account_store_file, account_store_version},
         {folder / own_account_folder / account_store_file, account_store_version}};
 
     for (const fs::path& node : subfolders_of(folder)) {
-        files.push_back({node / "meta.properties", meta_properties_version, "version", true});
+        files.push_back({node / "meta.properties", meta_properties_version});
         files.push_back({node / "__cluster_metadata-0/quorum-state", controller::max_quorum_state_version,
-                         "data_version", true});
+                         "data_version"});
     }
     return files;
 }
@@ -58,6 +59,12 @@ base::JsonObject read_versioned_file(const fs::path& path) {
     constexpr std::size_t max_bytes = 1U << 30U;
     std::error_code ignored;
     if (!fs::is_regular_file(path, ignored)) return {};
+
+    if (path.extension() == ".jsonl") {
+        std::array<char, 256> first_line{};
+        std::ifstream(path).getline(first_line.data(), first_line.size());
+        return base::parse_object(first_line.data()).value_or(base::JsonObject());
+    }
 
     platform::PosixDisk disk;
     const auto bytes = platform::read_file(disk, path, max_bytes);
@@ -75,26 +82,6 @@ base::JsonObject read_versioned_file(const fs::path& path) {
 
 } // namespace
 
-base::Result<> check_format_version(const fs::path& file, const base::JsonObject& content,
-                                    std::int64_t supported, std::string_view member) {
-    const base::Json* version = base::value_at(content, member);
-    if (!version || (version->is_int64() && version->get_int64() == supported)) return {};
-
-    if (version->is_int64() && version->get_int64() < supported) {
-        return base::Error(
-            base::ErrorCategory::not_supported,
-            fmt::format("{} was written by an earlier build of Riparium (format version {}, this program "
-                        "reads {}). Nothing was changed. Move or delete the folder, or choose another one.",
-                        file.string(), version->get_int64(), supported));
-    }
-
-    return base::Error(
-        base::ErrorCategory::not_supported,
-        fmt::format("{} was written by a newer Riparium (format version {:.20}, this program reads "
-                    "{}). Nothing was changed. Update Riparium, or choose another folder.",
-                    file.string(), base::json_text(*version), supported));
-}
-
 base::Result<> check_folder_format(const fs::path& folder) {
     if (folder.empty()) return {};
 
@@ -107,9 +94,8 @@ base::Result<> check_folder_format(const fs::path& folder) {
     for (const fs::path& each : folders) {
         for (const VersionedFile& file : versioned_files_of(each)) {
             const base::JsonObject content = read_versioned_file(file.path);
-            if (file.is_kafka_format && base::number_at(content, file.member) < file.supported) continue;
-
-            const auto supported = check_format_version(file.path, content, file.supported, file.member);
+            const auto supported =
+                base::check_stored_version(file.path.string(), content, file.supported, file.member);
             if (!supported) return supported;
         }
     }

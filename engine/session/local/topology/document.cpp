@@ -2,6 +2,7 @@
 
 #include "api/documents/resource_diff.h"
 #include "api/rows/remote_store.h"
+#include "base/stored_format.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/kafka_release.h"
 #include "platform/posix_disk.h"
@@ -53,13 +54,10 @@ Result<api::ClusterDocument> parse_cluster_document(std::string_view text, const
     serde::DocumentErrors errors{file, std::nullopt};
     const DocumentField root(*tree, errors);
     if (const auto field = root["version"]) {
-        if (const auto version = field.integer(1, INT32_MAX); version > document_version) {
-            return Error(
-                ErrorCategory::not_supported,
-                fmt::format("{}: this cluster file was written by a newer Riparium (version {}, this "
-                            "program reads up to {}). Update Riparium to open it.",
-                            field.location(), version, document_version));
-        }
+        const std::string source = field.location() + ": this cluster file";
+        const auto supported =
+            base::check_stored_version(source, field.integer(1, INT32_MAX), document_version);
+        if (!supported) return supported.error();
     }
 
     // `ripariumctl scenario` and `ripariumctl lab` read the keys after the first three.
