@@ -154,7 +154,9 @@ void Lifecycle::run_step(const std::vector<NodeHost*>& nodes, Fleet::Operation o
 void Lifecycle::open_other_nodes() {
     if (const auto saved = cluster_.save_topology(); !saved) {
         // No segment may move to a store that the next start would not know.
-        if (cluster_.layout.tiered_storage) return fail(saved.error());
+        // That start would also refuse the brokers' folders without a node list.
+        const bool has_list = cluster_.posix_disk.exists(cluster_.data_dir.path() / node_list_name);
+        if (cluster_.layout.tiered_storage || !has_list) return fail(saved.error());
         base::log::warn("cluster", "{}", saved.error().detail);
     }
 

@@ -172,7 +172,7 @@ private slots:
             VERIFY_HOLDS(watch.ask(api::AddBroker{"a"}), api::Done);
             VERIFY_HOLDS(watch.ask(create(topic("orders", 8))), api::Done);
         }
-        std::filesystem::remove(data_dir("unlisted") / "nodes.json");
+        std::ofstream(data_dir("unlisted") / "nodes.json") << R"({"reset": true})";
         local::EmbeddedCluster session(layout, {data_dir("unlisted"), 1});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);

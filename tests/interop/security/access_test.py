@@ -98,7 +98,7 @@ class Access(ContainerCase):
             for text in server.stderr(), server.ctl('status'):
                 self.assertRegex(text, r'Access may be wider.*: listeners.plaintext\.')
 
-        nodes.unlink()
+        nodes.write_text('{"reset": true}')
         with Server(self.write()) as server:
             self.assertEqual(warnings(server), ['settings_lost'])
 

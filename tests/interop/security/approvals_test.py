@@ -289,8 +289,7 @@ class Approvals(unittest.TestCase):
 
         nodes.write_text(original)
         edit_json(nodes, lambda content: [node.update(host='0.0.0.0') for node in content['nodes']])
-        with Server('--preset', 'single', '--data-dir', self.data) as server:
-            self.assertTrue(server.bootstrap.startswith('127.'))
+        self.assertIn('not a loopback address', run_ctl('serve', '--data-dir', self.data).stderr)
 
     def foreign_account(self, change):
         folder = self.root / 'account'

@@ -113,6 +113,14 @@ base::Result<> Secrets::prepare() {
 base::Result<> Secrets::install_ca(const crypto::Identity& made) {
     // Keep the revocations, because the same CA may be renewed or imported again.
     const auto before = revoked();
+    if (std::error_code error; !before && fs::exists(revocations(), error)) {
+        return base::Error(
+            base::ErrorCategory::corruption,
+            fmt::format("{} cannot be read: {}. Restore it, or delete it to accept the revoked "
+                        "certificates again.",
+                        revocations().string(), before.error().with_name()));
+    }
+
     const auto list =
         crypto::revocation_list(made, before ? *before : std::vector<std::string>(), clock_.wall_ms());
     if (!list) return list.error();

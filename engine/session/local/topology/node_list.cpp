@@ -20,6 +20,7 @@ using base::Result;
 namespace {
 
 constexpr std::size_t max_node_list_bytes = 1U << 20U;
+constexpr const char* reset_key = "reset";
 
 NodeList::Node node_of(api::NodeKind kind, const node::Config& config) {
     NodeList::Node node;
@@ -30,13 +31,21 @@ NodeList::Node node_of(api::NodeKind kind, const node::Config& config) {
     return node;
 }
 
-/// A layout has the format of a document. An invalid one is treated as absent.
-std::optional<api::ClusterLayout> read_layout(const json::value& from, const char* key) {
+/// A layout has the format of a document. Throws if it is missing or invalid.
+api::ClusterLayout read_layout(const json::value& from, const char* key) {
     const json::value* found = from.as_object().if_contains(key);
-    if (!found) return {};
+    if (!found || !found->is_object() || !found->get_object().contains("azs"))
+        throw std::invalid_argument(fmt::format("the member {} is missing or incomplete", key));
+
     auto layout = parse_document(json::serialize(*found));
-    if (!layout) return {};
+    if (!layout) throw std::invalid_argument(fmt::format("{}: {}", key, layout.error().detail));
     return std::move(*layout);
+}
+
+/// Returns an empty object if the file cannot be read.
+json::object read_node_list_object(platform::Disk& disk, const std::filesystem::path& path) {
+    const auto content = platform::read_file(disk, path, max_node_list_bytes);
+    return base::parse_object(content ? base::as_text(*content) : "").value_or(json::object());
 }
 
 /// Throws on invalid JSON; the caller catches the exception.
@@ -122,18 +131,31 @@ Result<> save_node_list(platform::Disk& disk, const std::filesystem::path& data_
     if (!list.document_file.empty()) root["document_file"] = list.document_file;
     if (!list.document_keys.empty()) root["document_keys"] = json::value_from(list.document_keys);
 
-    const std::string text = json::serialize(root) + "\n";
     const auto path = data_dir / node_list_name;
-    // Most starts change nothing, and reading the file is faster than syncing it.
-    if (disk.exists(path)) {
-        if (const auto before = platform::read_file(disk, path, max_node_list_bytes);
-            before && base::as_text(*before) == text)
-            return {};
+    const json::object before = disk.exists(path) ? read_node_list_object(disk, path) : json::object();
+    for (const auto& [key, value] : before) {
+        const bool is_unknown = key != "document_file" && key != "document_keys" && key != reset_key;
+        if (is_unknown) root.emplace(key, value);
     }
+    // Most starts change nothing, and reading the file is faster than syncing it.
+    if (root == before) return {};
 
+    const std::string text = json::serialize(root) + "\n";
     if ((list.layout && has_secret(*list.layout)) || (list.document && has_secret(*list.document)))
         return platform::write_private_file(path, text);
     return platform::replace_file(disk, path, base::as_bytes(text), true);
+}
+
+Error lost_node_list_error(const std::filesystem::path& data_dir, std::string_view cause) {
+    return {ErrorCategory::io,
+            fmt::format("{} {}, so the cluster's listeners and access rules are unknown. Restore it from a "
+                        "backup. To start with those of a cluster file or a preset, which may be wider, "
+                        "write {{\"{}\": true}} to it.",
+                        (data_dir / node_list_name).string(), cause, reset_key)};
+}
+
+bool asks_for_reset(platform::Disk& disk, const std::filesystem::path& data_dir) {
+    return base::flag_at(read_node_list_object(disk, data_dir / node_list_name), reset_key);
 }
 
 Result<NodeList> load_node_list(platform::Disk& disk, const std::filesystem::path& data_dir) {
@@ -148,14 +170,13 @@ Result<NodeList> load_node_list(platform::Disk& disk, const std::filesystem::pat
 
     try {
         const json::value root = json::parse(base::as_text(*content));
-        if (const auto supported = check_format_version(path, root.as_object(), data_folder_version);
+        if (const auto supported =
+                base::check_stored_version(path.string(), root.as_object(), data_folder_version);
             !supported)
             return supported.error();
         return read(root);
     } catch (const std::exception& error) {
-        return Error(ErrorCategory::io,
-                     fmt::format("{} cannot be read ({}). Start the cluster once to recreate it.",
-                                 path.string(), error.what()));
+        return lost_node_list_error(data_dir, fmt::format("cannot be read ({})", error.what()));
     }
 }
 
@@ -164,10 +185,12 @@ Result<api::ClusterLayout> load_stored_layout(const std::filesystem::path& data_
 
     platform::PosixDisk disk;
     auto list = load_node_list(disk, data_dir);
-    if (list && list->document) return std::move(*list->document);
-    const std::string reason =
-        list ? data_dir.string() + " does not record the layout of its cluster." : list.error().detail;
-    return Error(ErrorCategory::invalid_argument, reason + " Also specify a cluster file or --preset.");
+    if (list) return std::move(*list->document);
+    if (disk.exists(data_dir / node_list_name) && !asks_for_reset(disk, data_dir)) return list.error();
+
+    return Error(ErrorCategory::invalid_argument,
+                 data_dir.string() +
+                     " does not record the layout of a cluster. Also specify a cluster file or --preset.");
 }
 
 } // namespace local

@@ -23,7 +23,7 @@ struct NodeList {
     std::string cluster_id;
     std::vector<Node> nodes;                                  ///< brokers, then controllers
     std::map<std::string, std::string, std::less<>> settings; ///< The static configuration of all nodes.
-    std::optional<api::ClusterLayout> layout;                 ///< Unset if the stored one is invalid.
+    std::optional<api::ClusterLayout> layout;                 ///< Set in a loaded list, like `document`.
     std::optional<api::ClusterLayout> document;               ///< The document or preset at that time.
     std::string document_file;                                ///< An absolute path; empty without a document.
     std::set<std::string> document_keys;                      ///< The keys that the document named.
@@ -31,11 +31,15 @@ struct NodeList {
 
 NodeList node_list_of(const api::ClusterLayout& layout, const NodePlan& plan);
 KnownAddresses addresses_of(const NodeList& list);
-/// Replaces the file atomically and durably.
+/// Replaces the file atomically and durably. It keeps members that this build does not know.
 base::Result<> save_node_list(platform::Disk& disk, const std::filesystem::path& data_dir,
                               const NodeList& list);
 /// Fails if the file is missing or unreadable.
 base::Result<NodeList> load_node_list(platform::Disk& disk, const std::filesystem::path& data_dir);
+/// Why a cluster does not start without its settings. `cause` continues the name of the file.
+base::Error lost_node_list_error(const std::filesystem::path& data_dir, std::string_view cause);
+/// Whether the user has followed that error, and accepts a start without the previous settings.
+bool asks_for_reset(platform::Disk& disk, const std::filesystem::path& data_dir);
 /// Returns the document or preset from which the folder's cluster was created, to restart it unchanged.
 base::Result<api::ClusterLayout> load_stored_layout(const std::filesystem::path& data_dir);
 

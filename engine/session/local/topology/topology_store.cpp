@@ -94,8 +94,7 @@ bool TopologyStore::was_edited_since_load() const {
 Result<> TopologyStore::check_same_cluster(const fs::path& data_dir, const NodeList& left) const {
     const bool same_name = left.cluster == configured_layout_.name;
     const std::string document = absolute_name(document_);
-    // A damaged layout leaves only the name to compare.
-    if (same_name && (document.empty() || !left.layout)) return {};
+    if (same_name && document.empty()) return {};
 
     if (!document.empty()) {
         const fs::path owner = left.document_file;
@@ -170,6 +169,13 @@ Result<TopologyStore::StoredTopology> TopologyStore::load(const fs::path& data_d
     inputs.document = configured_layout_;
     inputs.folders = broker_folders(disk_, data_dir);
     inputs.assigned = scan_assignments(disk_, data_dir);
+
+    // The document lacks the settings that were changed at run time, so it could open wider access.
+    if (!list && !asks_for_reset(disk_, data_dir)) {
+        if (disk_.exists(data_dir / node_list_name)) return list.error();
+        if (!inputs.folders.empty() || !inputs.assigned.empty())
+            return lost_node_list_error(data_dir, "is missing");
+    }
 
     StoredTopology memory;
     if (list) {
@@ -246,11 +252,6 @@ Result<> TopologyStore::save_stopped(const fs::path& data_dir, const std::vector
 
     auto list = load_node_list(disk_, data_dir);
     if (!list) return list.error();
-    if (!list->layout || !list->document) {
-        return base::Error(base::ErrorCategory::io,
-                           fmt::format("{} does not record the layout. Start the cluster once to repair it.",
-                                       (data_dir / node_list_name).string()));
-    }
 
     change(*list->layout);
     list->document->azs = configured_layout_.azs; // `azs` is based on the document's edits so far.
