@@ -1,6 +1,6 @@
 #pragma once
-// The names of enumerators in the JSON that `ripariumctl` prints. Scripts depend on them, so renaming one of
-// these enumerators changes a public interface. tests/rules checks that the lists are complete. Pure.
+// The names of enumerators in the JSON that `ripariumctl` prints and that the event history stores. Renaming
+// one changes a public interface and a stored format. tests/rules checks that the lists are complete. Pure.
 
 #include "analysis/summary.h"
 #include "api/events/events.h"
@@ -45,6 +45,15 @@ BOOST_DESCRIBE_ENUM(RefusalCause, address_blocked, too_many_connections, too_slo
                     user_unknown, mechanism_other, password_wrong, token_invalid, login_expired, login_broken,
                     iam_refused, acl_missing, acl_denies, policy_missing, policy_denies, security_group)
 BOOST_DESCRIBE_ENUM(ListenerKind, plaintext, tls, scram, sasl_plaintext, iam)
+BOOST_DESCRIBE_ENUM(FaultRule::When, every, nth, percent)
+BOOST_DESCRIBE_ENUM(FaultRule::Close, never, before_handling, after_handling)
+BOOST_DESCRIBE_ENUM(FindingKind, broker_kept, broker_gone, broker_new, broker_found, broker_missing,
+                    folder_missing, range_taken)
+BOOST_DESCRIBE_ENUM(Operation, all, read, write, create, remove, alter, describe, cluster_action,
+                    describe_configs, alter_configs, idempotent_write, create_tokens, describe_tokens)
+BOOST_DESCRIBE_ENUM(ResourceKind, topic, group, cluster, transactional_id, delegation_token, user)
+BOOST_DESCRIBE_ENUM(PatternKind, literal, prefixed)
+BOOST_DESCRIBE_ENUM(AlarmState, insufficient_data, ok, alarm)
 BOOST_DESCRIBE_ENUM(Verdict, not_running, healthy, maintenance, at_risk, records_lost, unknown, no_controller,
                     writes_refused, offline)
 BOOST_DESCRIBE_ENUM(ApplicationState, healthy, unknown, stopped, degraded, stalled, failing)
@@ -62,7 +71,7 @@ BOOST_DESCRIBE_ENUM(ProblemKind, az_cut, link_impaired, broker_lost, controller_
                     hanging_transaction, reassignment_stuck, plan_blocked, plan_interrupted, plan_failed,
                     throttle_left, log_dir_failed, replicas_hidden, restart_due, access_warning, key_disabled,
                     certificate_expired, certificate_misplaced, certificate_expires, service_unavailable,
-                    service_jobs_failing, machine_overloaded)
+                    service_jobs_failing, file_unreadable, machine_overloaded)
 BOOST_DESCRIBE_ENUM(StuckCause, no_leader, target_offline, target_cut_off, target_disk_full,
                     target_disk_failed, throttle_too_low, no_progress)
 BOOST_DESCRIBE_ENUM(PlanState, running, paused, interrupted, cancelling, cancelled, completed, incomplete,
@@ -72,6 +81,17 @@ BOOST_DESCRIBE_ENUM(ServiceState, off, not_installed, installing, starting, runn
 BOOST_DESCRIBE_ENUM(DataKind, metadata, offsets, log_sizes, topic_configs, groups, reassignments, quorum,
                     acls, scram_users, quotas, transactions, prometheus)
 BOOST_DESCRIBE_ENUM(Availability, available, unsupported, not_authorized, failing)
+
+/// In the order of EventBody.
+inline constexpr const char* event_names[] = {
+    "cluster_state_changed",  "broker_state_changed", "controller_elected",       "topic_created",
+    "topic_deleted",          "partitions_added",     "topic_config_changed",     "log_dir_failed",
+    "leader_changed",         "isr_changed",          "replica_truncated",        "records_lost",
+    "fault_started",          "fault_lifted",         "reassignment_changed",     "broker_config_changed",
+    "maintenance_changed",    "broker_added",         "broker_removed",           "startup_finding_reported",
+    "load_generator_changed", "group_rebalanced",     "group_coordinator_loaded", "access_refused",
+    "alarm_changed",          "broker_recovery"};
+static_assert(std::size(event_names) == std::variant_size_v<EventBody>);
 
 /// Returns "unknown" for a value that has no name.
 template <class Enum>

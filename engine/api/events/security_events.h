@@ -44,7 +44,6 @@ enum class RefusalCause {
     acl_denies,     ///< `acl` denies the operation.
     policy_missing, ///< No IAM policy allows it; `detail` is "ACTION on ARN".
     policy_denies,  ///< An IAM policy denies it; `detail` also names the statement.
-    // Saved events hold these numbers, so later causes go here.
     security_group, ///< No inbound rule allows the connection; `detail` names the missing rule.
 };
 

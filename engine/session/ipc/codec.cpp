@@ -89,19 +89,6 @@ std::uint32_t fingerprint() {
     return base::crc32c(base::as_bytes(run_archive(Archive::Mode::describe, all).output));
 }
 
-std::uint32_t event_fingerprint() {
-    api::Event event;
-    return base::crc32c(base::as_bytes(run_archive(Archive::Mode::describe, event).output));
-}
-
-std::string encode(api::Event event) {
-    return run_archive(Archive::Mode::write, event).output;
-}
-
-bool decode(std::string_view bytes, api::Event& event) {
-    return run_archive(Archive::Mode::read, event, bytes).has_read_all();
-}
-
 std::string encode(IpcRequest request) {
     return run_archive(Archive::Mode::write, request).output;
 }

@@ -13,15 +13,11 @@ struct IpcRequest {
 
 /// A hash of the structure of all serialised types. Both processes must have the same value.
 std::uint32_t fingerprint();
-/// Like fingerprint(), but only for api::Event, which is also stored in files.
-std::uint32_t event_fingerprint();
 
 std::string encode(IpcRequest request);
 std::string encode(api::Batch batch);
-std::string encode(api::Event event);
 /// Returns false if the bytes are invalid. The members decoded before the error are set.
 bool decode(std::string_view bytes, IpcRequest& request);
 bool decode(std::string_view bytes, api::Batch& batch);
-bool decode(std::string_view bytes, api::Event& event);
 
 } // namespace ipc

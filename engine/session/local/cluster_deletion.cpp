@@ -8,10 +8,11 @@
 #include "session/admin/plans/plan_journal.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/data_dir.h"
-#include "session/local/history/event_history_file.h"
 #include "session/local/extension.h"
 #include "session/local/faults/loss_list.h"
 #include "session/local/faults/replaced_quotas.h"
+#include "session/local/history/binary_history.h"
+#include "session/local/history/event_history.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/at_rest.h"
 #include "session/local/tiered/remote_store_factory.h"
@@ -45,7 +46,7 @@ std::string name_without_temporary_suffix(const fs::path& entry) {
     std::string name = entry.filename().string();
     if (std::error_code error; is_regular_file(fs::symlink_status(entry, error))) {
         for (const std::string_view suffix : {".tmp", "-wal", "-shm", "-journal", ".damaged"})
-            if (name.ends_with(suffix)) name.erase(name.size() - suffix.size());
+            while (name.ends_with(suffix)) name.erase(name.size() - suffix.size());
     }
     return name;
 }
@@ -85,10 +86,10 @@ bool belongs_to_cluster(const fs::path& entry) {
 
     const std::string name = name_without_temporary_suffix(entry);
     for (const std::string_view known :
-         {node_list_name, loss_list_name, event_history_name, control_socket_name, account_file,
-          remote_folder_marker, remote_generations_file, monitoring::store_name, monitoring::settings_name,
-          replaced_quotas_file, admin::plan_journal_name, admin::plan_status_name, router::template_file_name,
-          ".turn", "audit.jsonl"})
+         {node_list_name, loss_list_name, event_history_name, binary_history_name, control_socket_name,
+          account_file, remote_folder_marker, remote_generations_file, monitoring::store_name,
+          monitoring::settings_name, replaced_quotas_file, admin::plan_journal_name, admin::plan_status_name,
+          router::template_file_name, ".turn", "audit.jsonl"})
         if (name == known) return true;
     return is_numbered_name(name, "audit.", ".jsonl");
 }

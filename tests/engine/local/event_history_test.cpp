@@ -1,13 +1,16 @@
 // The saved events of a cluster: limits, damaged files, failed writes and restarts.
 
 #include "api/commands/lifecycle_commands.h"
+#include "base/text.h"
 #include "session/ipc/served_cluster.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/embedded_cluster.h"
 #include "session/local/history/event_history_file.h"
+#include "session/local/history/stored_event.h"
 #include "support/test_program.h"
 #include "watcher.h"
 
+#include <QFile>
 #include <QTemporaryDir>
 #include <fstream>
 #include <sys/stat.h>
@@ -26,8 +29,13 @@ api::Event topic_deleted(std::string name, std::int64_t time_ms = history_now) {
     return {time_ms, api::TopicDeleted{std::move(name)}};
 }
 
+std::string saved_home_file(const QString& name) {
+    QFile file(QFINDTESTDATA("../../data/saved_homes/" + name));
+    return file.open(QIODevice::ReadOnly) ? file.readAll().toStdString() : "missing";
+}
+
 struct HistoryFolder {
-    std::size_t saved() const { return local::EventHistoryFile::load(path, history_now).events().size(); }
+    std::size_t saved() const { return local::EventHistoryFile::load(path).history.events().size(); }
     QTemporaryDir home;
     std::filesystem::path path = home.path().toStdString(), file = path / local::event_history_name;
 };
@@ -46,54 +54,84 @@ private slots:
         for (std::size_t i = 0; i < History::max_events + 10; ++i)
             history.add({history_now, api::AccessRefused{}});
 
-        const auto events = History::parse(history.serialize(), history_now).events();
+        History restored;
+        QCOMPARE(restored.read(history.serialize()), 0U);
+        const auto events = restored.events();
         QCOMPARE(events.size(), History::max_events + 2);
         QCOMPARE(std::get<api::GroupRebalanced>(events[0].body).group, std::string("billing"));
         QCOMPARE(std::get<api::TopicDeleted>(events[1].body).topic, std::string("orders"));
     }
-    void corruption_loses_only_the_events_after_it() {
-        History history;
-        history.add(topic_deleted("first"));
-        const std::size_t intact = history.serialize().size();
-        history.add(topic_deleted("second"));
-        const std::string bytes = history.serialize();
-
-        for (std::size_t at = 0; at < bytes.size(); ++at) {
-            std::string flipped = bytes;
-            flipped[at] = static_cast<char>(~flipped[at]);
-
-            const std::size_t expected = at < intact ? 0 : 1;
-            QCOMPARE(History::parse(flipped, history_now).events().size(), expected);
-            QCOMPARE(History::parse(bytes.substr(0, at), history_now).events().size(), expected);
+    void a_line_that_cannot_be_read_is_counted_and_costs_no_other() {
+        for (const char* line :
+             {"{\"time_ms\": 1, \"topic_del", R"({"time_ms": 1, "topic_renamed": {}})",
+              R"({"time_ms": 1, "cluster_state_changed": {"state": "hibernating"}})",
+              R"({"time_ms": 1, "topic_deleted": {"topic": 5}})",
+              R"({"time_ms": 9223372036854775807, "topic_deleted": {}})",
+              R"({"time_ms": 1, "group_rebalanced": {"pause_ms": -9223372036854775808}})"}) {
+            const std::string intact = History().add(topic_deleted("orders"));
+            History history;
+            FOR_CASE(line, QCOMPARE(history.read(intact + line + '\n' + intact), 1U));
+            FOR_CASE(line, QCOMPARE(history.events().size(), 2U));
         }
     }
-    void expired_and_implausible_events_are_skipped() {
+    void an_interrupted_append_is_no_damage() {
+        const std::string line = History().add(topic_deleted("orders"));
         History history;
-        history.add(topic_deleted("old", history_now - History::max_age_ms - 1));
-        history.add(topic_deleted("future", INT64_MAX));
-        history.add({history_now, api::GroupRebalanced{.pause_ms = INT64_MIN}});
-        history.add(topic_deleted("kept"));
-        QCOMPARE(History::parse(history.serialize(), history_now).events().size(), 1U);
+        QCOMPARE(history.read(line + line.substr(0, 20)), 0U);
+        QCOMPARE(history.events().size(), 1U);
     }
-    void events_with_an_enum_out_of_range_are_skipped() {
-        api::GroupRebalanced rebalance;
-        rebalance.members.emplace_back().cause = static_cast<api::GroupCause>(100);
-
-        api::AccessRefused denial;
-        denial.acl = api::Acl{};
-        denial.acl->resource.kind = static_cast<api::ResourceKind>(0);
-
-        api::FaultRow fault;
-        fault.node = api::NodeRef{static_cast<api::NodeKind>(2), 1};
-
+    void members_may_be_missing_or_unknown() {
+        const std::string line = R"({"time_ms": 1, "topic_created": {"owner": "ada", "topic": "orders"}})"
+                                 "\n";
         History history;
-        history.add({history_now, api::ClusterStateChanged{static_cast<api::ClusterState>(-1), {}}});
-        history.add({history_now, rebalance});
-        history.add({history_now, denial});
-        history.add({history_now, api::FaultStarted{fault}});
-        history.add({history_now, api::ClusterStateChanged{api::ClusterState::failed, {}}});
+        QCOMPARE(history.read(line), 0U);
+        QCOMPARE(std::get<api::TopicCreated>(history.events().at(0).body).topic, std::string("orders"));
+        VERIFY_ENDS_WITH(history.serialize(), line);
+    }
+    void every_released_event_is_read_whole_from_both_formats() {
+        const HistoryFolder folder;
+        std::ofstream(folder.path / "events.bin") << saved_home_file("every_event.bin");
+        const auto converted = local::EventHistoryFile::load(folder.path);
+        VERIFY_EMPTY(converted.damaged);
 
-        QCOMPARE(History::parse(history.serialize(), history_now).events().size(), 1U);
+        const std::string lines = saved_home_file("every_event.jsonl");
+        History named;
+        QCOMPARE(named.read(lines), 0U);
+
+        // Each member of the file must come back. A later build may have added others.
+        const auto events = named.events();
+        const auto converted_events = converted.history.events();
+        const auto expected = base::split(lines, '\n');
+        QCOMPARE(events.size(), 28U);
+        QCOMPARE(converted_events.size(), events.size());
+        for (std::size_t i = 0; i < events.size(); ++i) {
+            const base::JsonObject written = local::to_stored_event(events[i]);
+            base::JsonObject merged = written;
+            base::merge(merged, base::parse_object(expected.at(i)).value());
+            QCOMPARE(base::json_text(written), base::json_text(merged));
+            QCOMPARE(base::json_text(local::to_stored_event(converted_events[i])), base::json_text(written));
+        }
+    }
+    void a_conversion_that_is_repeated_adds_no_event() {
+        const HistoryFolder folder;
+        std::ofstream(folder.path / "events.bin") << saved_home_file("every_event.bin");
+        local::EventHistoryFile file(folder.path);
+        file.replace(local::EventHistoryFile::load(folder.path).history);
+        file.flush();
+        QVERIFY(!exists(folder.path / "events.bin"));
+
+        std::ofstream(folder.path / "events.bin") << saved_home_file("every_event.bin");
+        QCOMPARE(folder.saved(), 28U);
+    }
+    void a_changed_byte_of_the_first_format_is_reported() {
+        const HistoryFolder folder;
+        const std::string bytes = saved_home_file("every_event.bin");
+        for (std::size_t at = 0; at < bytes.size(); at += 7) {
+            std::string flipped = bytes;
+            flipped[at] = static_cast<char>(~flipped[at]);
+            std::ofstream(folder.path / "events.bin") << flipped;
+            QCOMPARE(local::EventHistoryFile::load(folder.path).damaged.size(), 1U);
+        }
     }
     void the_file_is_private_and_bounded() {
         const HistoryFolder folder;
@@ -102,7 +140,7 @@ private slots:
         file.replace(history);
 
         for (int i = 0; i < 30; ++i) {
-            file.append(history.add(topic_deleted(std::string(300'000, 'x'))), history);
+            file.append(history.add(topic_deleted(std::string(1'200'000, 'x'))), history);
             file.flush();
             QCOMPARE_LE(file_size(folder.file), local::EventHistoryFile::max_bytes);
         }
@@ -148,10 +186,7 @@ private slots:
     }
     void events_survive_a_restart_and_reach_attached_sessions() {
         const HistoryFolder folder;
-        const base::SystemClock clock;
-        const auto on_disk = [&] {
-            return local::EventHistoryFile::load(folder.path, clock.wall_ms()).events();
-        };
+        const auto on_disk = [&] { return local::EventHistoryFile::load(folder.path).history.events(); };
         {
             local::EmbeddedCluster first(*api::preset("dev"), {.data_dir = folder.path});
             cluster_test::Watcher watch(first);

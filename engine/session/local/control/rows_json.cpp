@@ -93,17 +93,6 @@ namespace json = boost::json;
 
 namespace {
 
-/// In the order of api::EventBody.
-constexpr const char* event_names[] = {
-    "cluster_state_changed",  "broker_state_changed", "controller_elected",       "topic_created",
-    "topic_deleted",          "partitions_added",     "topic_config_changed",     "log_dir_failed",
-    "leader_changed",         "isr_changed",          "replica_truncated",        "records_lost",
-    "fault_started",          "fault_lifted",         "reassignment_changed",     "broker_config_changed",
-    "maintenance_changed",    "broker_added",         "broker_removed",           "startup_finding_reported",
-    "load_generator_changed", "group_rebalanced",     "group_coordinator_loaded", "access_refused",
-    "alarm_changed",          "broker_recovery"};
-static_assert(std::size(event_names) == std::variant_size_v<api::EventBody>);
-
 template <class T>
 json::value described_json(const T& value);
 
@@ -479,7 +468,7 @@ json::object status_json(const api::RowStore& rows, bool lists_partitions, std::
 }
 
 json::object event_json(const api::Event& event) {
-    json::object object{{"time_ms", event.time_ms}, {"event", event_names[event.body.index()]}};
+    json::object object{{"time_ms", event.time_ms}, {"event", api::event_names[event.body.index()]}};
     const json::value body = std::visit([](const auto& it) { return described_json(it); }, event.body);
     for (const auto& member : body.as_object()) object.insert(member);
     return object;

@@ -1,7 +1,8 @@
 #pragma once
-// EventHistory holds the most recent events of a cluster, in the format in which they are stored. Denied
-// requests, consumer group events and all other events each have their own limit, so that a flood of one kind
-// does not evict the others. It does no I/O. One thread at a time.
+// EventHistory holds the most recent events of a cluster, in the format in which they are stored: a line with
+// the version, and then one line of JSON for each event. Denied requests, consumer group events and all other
+// events each have their own limit, so that a flood of one kind does not evict the others. It does no I/O.
+// One thread at a time.
 
 #include "api/events/events.h"
 
@@ -11,18 +12,20 @@
 
 namespace local {
 
+inline constexpr const char* event_history_name = "events.jsonl";
+inline constexpr std::int64_t event_history_version = 2;
+
 class EventHistory {
 public:
     /// The limits of each of the three kinds of events.
     static constexpr std::size_t max_events = 2'000;
-    static constexpr std::size_t max_bytes = 1U << 20U;
-    static constexpr std::int64_t max_age_ms = std::int64_t{30} * 24 * 3'600'000;
+    static constexpr std::size_t max_bytes = 4U << 20U;
 
-    /// Reads the result of serialize(), followed by any results of add(). It stops at the first damaged
-    /// entry, and skips events that have expired or are implausible. Any other input gives an empty history.
-    static EventHistory parse(std::string_view bytes, std::int64_t now_ms);
+    /// Adds the events in the result of serialize(), followed by any results of add(). Returns the number of
+    /// lines that cannot be read. A last line without its end is an interrupted write, and does not count.
+    std::size_t read(std::string_view text);
 
-    /// Adds an event and returns the bytes to append to the stored history. An event that exceeds `max_bytes`
+    /// Adds an event and returns the line to append to the stored history. An event that exceeds `max_bytes`
     /// is ignored, and the result is empty.
     std::string add(const api::Event& event);
     /// Oldest first.
@@ -32,12 +35,14 @@ public:
 private:
     struct Entry {
         std::uint64_t sequence = 0;
-        std::string bytes; ///< The size and the CRC-32C of the encoded event, then the event.
+        api::Event event;
+        std::string line; ///< As it was read, so that members which this build does not know are kept.
     };
     struct Queue {
         std::deque<Entry> entries;
         std::size_t bytes = 0;
     };
+    void add_line(api::Event event, std::string line);
     std::vector<const Entry*> sorted_entries() const;
 
     std::array<Queue, 3> queues_;

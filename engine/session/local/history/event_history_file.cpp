@@ -3,6 +3,7 @@
 #include "base/log.h"
 #include "platform/posix_disk.h"
 #include "platform/private_files.h"
+#include "session/local/history/binary_history.h"
 
 #include <utility>
 
@@ -20,16 +21,45 @@ base::Result<> append_to_history_file(const std::filesystem::path& path, std::st
     return (*file)->pwritev({&part, 1}, *size);
 }
 
+/// Adds the events of the file, if there is one. Returns false unless all of it could be read.
+bool read_history_file(const std::filesystem::path& path, EventHistory& history) {
+    std::error_code error;
+    const std::filesystem::file_status status = symlink_status(path, error);
+    if (!exists(status)) return true;
+    // Opening a FIFO would block, and a symbolic link could name any file.
+    if (!is_regular_file(status)) return false;
+
+    platform::PosixDisk disk;
+    const auto content = platform::read_file(disk, path, EventHistoryFile::max_bytes);
+    if (!content) return false;
+
+    const std::string_view text = base::as_text(*content);
+    if (path.filename() == binary_history_name) return history.read(binary_history_to_lines(text)) == 0;
+    // The first line is written atomically, so a file without it was truncated.
+    return history.read(text) == 0 && text.find('\n') != std::string_view::npos;
+}
+
 } // namespace
 
-EventHistory EventHistoryFile::load(const std::filesystem::path& data_dir, std::int64_t now_ms) {
-    const std::filesystem::path path = data_dir / event_history_name;
-    // Opening a FIFO would block, and a symbolic link could name any file.
-    std::error_code error;
-    if (data_dir.empty() || !is_regular_file(std::filesystem::symlink_status(path, error))) return {};
-    platform::PosixDisk disk;
-    const auto content = platform::read_file(disk, path, max_bytes);
-    return content ? EventHistory::parse(base::as_text(*content), now_ms) : EventHistory();
+EventHistoryFile::Loaded EventHistoryFile::load(const std::filesystem::path& data_dir) {
+    Loaded loaded;
+    if (data_dir.empty()) return loaded;
+
+    EventHistory binary;
+    for (const auto& [name, history] :
+         {std::pair(event_history_name, &loaded.history), std::pair(binary_history_name, &binary)}) {
+        if (!read_history_file(data_dir / name, *history)) loaded.damaged.push_back(data_dir / name);
+    }
+
+    const std::vector<api::Event> unconverted = binary.events();
+    if (unconverted.empty()) return loaded;
+
+    // After a crash during the conversion, both files have the same events.
+    std::int64_t newest_ms = INT64_MIN;
+    for (const api::Event& event : loaded.history.events()) newest_ms = std::max(newest_ms, event.time_ms);
+    for (const api::Event& event : unconverted)
+        if (event.time_ms > newest_ms) loaded.history.add(event);
+    return loaded;
 }
 
 void EventHistoryFile::replace(const EventHistory& history) {
@@ -58,6 +88,9 @@ void EventHistoryFile::flush() {
     if (bytes.empty() || (failed_ && !replaces)) return;
     const auto written =
         replaces ? platform::write_private_file(path_, bytes) : append_to_history_file(path_, bytes);
+    if (std::error_code ignored; replaces && written)
+        remove(path_.parent_path() / binary_history_name, ignored);
+
     if (!failed_.exchange(!written) && !written)
         base::log::warn("cluster", "The event history is not being saved: {}", written.error().detail);
 }

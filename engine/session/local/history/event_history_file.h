@@ -10,15 +10,18 @@
 
 namespace local {
 
-inline constexpr const char* event_history_name = "events.bin";
-
 class EventHistoryFile {
 public:
     /// The file is rewritten before it exceeds this size, which is twice what an EventHistory holds.
     static constexpr std::size_t max_bytes = 6 * EventHistory::max_bytes;
 
-    /// Blocks. The history is empty if the file is missing, unreadable, too large or not a regular file.
-    static EventHistory load(const std::filesystem::path& data_dir, std::int64_t now_ms);
+    struct Loaded {
+        EventHistory history;
+        /// The files that could not be read whole. Set them aside before a write, which would replace them.
+        std::vector<std::filesystem::path> damaged;
+    };
+    /// Blocks, and changes nothing. It includes the events of events.bin, which the next replace() removes.
+    static Loaded load(const std::filesystem::path& data_dir);
 
     explicit EventHistoryFile(const std::filesystem::path& data_dir) : path_(data_dir / event_history_name) {}
 

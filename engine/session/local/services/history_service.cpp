@@ -1,21 +1,29 @@
 #include "session/local/services/history_service.h"
 
+#include "base/log.h"
 #include "kafka/node/disk_pool.h"
+#include "platform/damaged_files.h"
 
 namespace local {
 
 HistoryService::HistoryService(ClusterContext& cluster) : cluster_(cluster) {
     cluster.row.loaded_at_ms = cluster.clock.wall_ms();
-    for (api::Event& event :
-         EventHistoryFile::load(cluster.data_dir.path(), cluster.clock.wall_ms()).events())
+    for (api::Event& event : EventHistoryFile::load(cluster.data_dir.path()).history.events())
         cluster.feed.event(std::move(event.body), event.time_ms);
 }
 
 void HistoryService::on_opened() {
     // The file is read again, because another process may have run the cluster in the meantime.
-    history_ = EventHistoryFile::load(cluster_.data_dir.path(), cluster_.clock.wall_ms());
+    EventHistoryFile::Loaded loaded = EventHistoryFile::load(cluster_.data_dir.path());
+    history_ = std::move(loaded.history);
+    for (const std::filesystem::path& file : loaded.damaged) {
+        if (const auto kept = platform::set_aside_damaged(file, "the event history is damaged"); !kept)
+            return base::log::warn("cluster", "The event history is not being saved: {}",
+                                   kept.error().detail);
+    }
+
     file_ = std::make_shared<EventHistoryFile>(cluster_.data_dir.path());
-    file_->replace(history_); // This removes a corrupt tail and restricts the file's permissions.
+    file_->replace(history_); // This removes an incomplete line and restricts the file's permissions.
     save_new_events();
     flush_in_background();
 }
