@@ -373,6 +373,13 @@ void add_access_problems(const ClusterRow& cluster, std::vector<Problem>& proble
     }
 }
 
+void add_unreadable_files(const ClusterRow& cluster, std::vector<Problem>& problems) {
+    for (const std::string& message : cluster.unreadable_files)
+        problems.push_back({.kind = ProblemKind::file_unreadable, .detail = message});
+    if (!cluster.watch.newer_store.empty())
+        problems.push_back({.kind = ProblemKind::file_unreadable, .detail = cluster.watch.newer_store});
+}
+
 void add_service_problems(const ServiceStatus& service, std::vector<Problem>& problems) {
     if (service.state == ServiceState::failed || service.state == ServiceState::not_installed) {
         problems.push_back(
@@ -551,6 +558,7 @@ std::vector<Problem> problems_of(const RowStore& rows, std::span<const Client> c
     }
     add_certificates(rows.cluster.security, problems);
     add_access_problems(rows.cluster, problems);
+    add_unreadable_files(rows.cluster, problems);
 
     for (Problem& problem : problems) {
         problem.planned = is_planned(rows, problem);

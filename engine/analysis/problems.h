@@ -62,6 +62,7 @@ enum class ProblemKind {
     certificate_expires,    ///< Like certificate_expired, but in the near future.
     service_unavailable,    ///< `service` cannot run: `detail`
     service_jobs_failing,   ///< `total` jobs of `service`; see ServiceStatus::failing_jobs.
+    file_unreadable,        ///< `detail`
     machine_overloaded,     ///< Nodes were delayed for `total` percent of the last seconds.
 };
 

@@ -28,6 +28,7 @@ Verdict verdict_of(const Problem& problem) {
     case ProblemKind::plan_blocked:
     case ProblemKind::plan_interrupted:
     case ProblemKind::plan_failed:
+    case ProblemKind::file_unreadable:
         return Verdict::healthy; // The verdict is about the brokers and their data.
     default:
         return problem.severity == Severity::info ? Verdict::healthy : Verdict::at_risk;

@@ -499,6 +499,8 @@ Description describe_problem(const Problem& problem, const ClusterRow& cluster, 
         return {service.unavailable_title, Text::verbatim(service.problem)};
     case service_jobs_failing:
         return {service.failing_title, first_names_text(service.failing_jobs)};
+    case file_unreadable:
+        return {Text("A stored file cannot be read"), Text::verbatim(problem.detail)};
     case machine_overloaded:
         return {Text("The machine is overloaded"),
                 Text("nodes waited for the CPU or the disk %1 % of the time, so requests and failure "

@@ -48,6 +48,7 @@ struct MonitoringRow {
     bool open_monitoring = false;
     /// Why metrics or logs are not stored, served or delivered, and how to fix it.
     std::vector<std::string> warnings;
+    std::string newer_store; ///< The error if a newer Riparium wrote the file of the metrics and logs.
     bool operator==(const MonitoringRow&) const = default;
 };
 
@@ -98,6 +99,8 @@ struct ClusterRow {
     /// Per broker, for the instance type that the cluster has in its AWS account. Positive if set.
     std::optional<std::int32_t> recommended_partitions;
     bool created_by_msk = false; ///< A local cluster that the MSK API created, so its AZs are fixed.
+    /// For each stored file that cannot be read: its path, the cause and the next step.
+    std::vector<std::string> unreadable_files;
 };
 
 struct AzRow {

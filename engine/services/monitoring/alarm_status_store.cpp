@@ -1,6 +1,8 @@
 #include "services/monitoring/alarm_status_store.h"
 
-#include <algorithm>
+#include "base/enum_names.h"
+#include "metrics/catalogue.h"
+
 #include <charconv>
 
 namespace monitoring {
@@ -39,7 +41,7 @@ base::Result<> save_alarm_statuses(Database& database, const AlarmStatuses& stat
             const api::Point latest = status.latest.value_or(api::Point());
             database.run(
                 "INSERT INTO alarm_statuses VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-                {now_ms, name, static_cast<std::int64_t>(status.state), status.since_ms,
+                {now_ms, name, base::name_of_enum(metrics::state_words, status.state), status.since_ms,
                  status.action_failure, value_column(status.value), worst.metric, worst.broker, worst.topic,
                  worst.group, worst.partition,
                  value_column(status.latest ? std::optional(latest.value) : std::nullopt),
@@ -54,8 +56,8 @@ AlarmStatuses load_alarm_statuses(Database& database, std::int64_t now_ms) {
     database.run("SELECT * FROM alarm_statuses WHERE abs(saved_ms - ?) <= ?", {now_ms, status_lifetime_ms},
                  [&](Database::Row row) {
                      api::AlarmStatus& status = statuses[row.text(1)];
-                     status.state = std::clamp(static_cast<api::AlarmState>(row.number(2)),
-                                               api::AlarmState::insufficient_data, api::AlarmState::alarm);
+                     status.state = base::parse_enum<api::AlarmState>(metrics::state_words, row.text(2))
+                                        .value_or(api::AlarmState::insufficient_data);
                      status.since_ms = row.number(3);
                      status.action_failure = row.text(4);
 

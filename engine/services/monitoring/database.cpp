@@ -1,9 +1,18 @@
 #include "services/monitoring/database.h"
 
+#include "base/stored_format.h"
+
 #include <sqlite3.h>
 #include <utility>
 
 namespace monitoring {
+
+namespace {
+
+/// SQLite's user_version. It is 0 in a new file, and in one of the first version.
+constexpr std::int64_t metrics_database_version = 2;
+
+} // namespace
 
 std::int64_t Database::Row::number(int column) const {
     return sqlite3_column_int64(statement, column);
@@ -23,9 +32,29 @@ Database::Database(const std::filesystem::path& file) {
     std::filesystem::permissions(file, perms::owner_read | perms::owner_write, ignored);
 
     sqlite3_busy_timeout(handle_, 1000);
+    const std::int64_t version = number("PRAGMA user_version");
+    if (const auto supported = base::check_stored_version(file.string(), version, metrics_database_version);
+        !supported)
+        error_ = supported.error();
+
     run("PRAGMA journal_mode = WAL");
     run("PRAGMA synchronous = NORMAL"); // A power loss can drop the last rows but not corrupt the file.
     run("PRAGMA cache_size = -512");
+    if (version < metrics_database_version) migrate();
+}
+
+/// The first version has the positions of the log levels instead of their names. Each statement may be
+/// repeated.
+void Database::migrate() {
+    if (number("SELECT count(*) FROM sqlite_master WHERE name = 'lines'") > 0) {
+        run("UPDATE lines SET level = CASE level WHEN 0 THEN 'trace' WHEN 1 THEN 'debug' WHEN 2 THEN 'info' "
+            "WHEN 3 THEN 'warn' WHEN 4 THEN 'error' ELSE level END");
+    }
+    run("PRAGMA user_version = 2");
+}
+
+std::optional<base::Error> Database::newer_version_error() const {
+    return error_ && error_->is(base::ErrorCategory::not_supported) ? error_ : std::nullopt;
 }
 
 Database::~Database() {

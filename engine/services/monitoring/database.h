@@ -28,10 +28,14 @@ public:
     };
 
     /// Creates the file if needed, accessible only to its owner. An empty path means in-memory.
+    /// It migrates a file of an earlier version.
     explicit Database(const std::filesystem::path& file);
     ~Database();
     Database(const Database&) = delete;
     Database& operator=(const Database&) = delete;
+
+    /// Set if a newer Riparium wrote the file. No statement runs until outcome() is called.
+    std::optional<base::Error> newer_version_error() const;
 
     /// `sql` must be a string literal with one statement.
     void run(const char* sql, std::initializer_list<Value> values = {},
@@ -47,6 +51,7 @@ public:
 
 private:
     void check(int code);
+    void migrate();
 
     sqlite3* handle_ = nullptr;
     std::map<const char*, sqlite3_stmt*> statements_;

@@ -6,6 +6,7 @@
 #include "platform/posix_disk.h"
 
 #include <fmt/chrono.h>
+#include <fmt/ranges.h>
 
 namespace monitoring {
 namespace {
@@ -34,9 +35,9 @@ base::Result<> LogStore::add(const std::vector<base::log::Line>& lines) {
 
     return database_.transaction([&] {
         for (const base::log::Line& line : lines) {
-            database_.run(
-                "INSERT INTO lines VALUES (NULL, ?, ?, ?, ?, substr(?, 1, 1000))",
-                {line.time_ms, static_cast<std::int64_t>(line.level), line.category, line.node, line.text});
+            database_.run("INSERT INTO lines VALUES (NULL, ?, ?, ?, ?, substr(?, 1, 1000))",
+                          {line.time_ms, base::name_of_enum(base::log::log_level_names, line.level),
+                           line.category, line.node, line.text});
         }
 
         constexpr std::int64_t thirty_days_ms = 30 * 86'400'000LL;
@@ -48,18 +49,23 @@ base::Result<> LogStore::add(const std::vector<base::log::Line>& lines) {
 }
 
 api::LogsResponse LogStore::read(const api::ReadLogs& request) {
-    static const std::string matching =
-        "SELECT * FROM lines WHERE id > ? AND time_ms >= ? AND level >= ? AND ? IN ('', category) AND ? IN "
-        "('', node) AND instr(lower(text), lower(?)) ORDER BY id ";
+    static const std::string matching = "SELECT * FROM lines WHERE id > ? AND time_ms >= ? AND instr(?, "
+                                        "level) AND ? IN ('', category) AND ? IN "
+                                        "('', node) AND instr(lower(text), lower(?)) ORDER BY id ";
     static const std::string first = matching + "LIMIT ?", newest = matching + "DESC LIMIT ?";
+
+    const auto wanted =
+        std::span(base::log::log_level_names).subspan(static_cast<std::size_t>(request.level));
+    const std::string levels = fmt::to_string(fmt::join(wanted, " "));
 
     api::LogsResponse response{{}, database_.number("SELECT max(id) FROM lines")};
     database_.run((request.after < 0 ? newest : first).c_str(),
-                  {request.after, request.since_ms, static_cast<std::int64_t>(request.level),
-                   request.category, request.node, request.text, request.limit},
+                  {request.after, request.since_ms, levels, request.category, request.node, request.text,
+                   request.limit},
                   [&](Database::Row row) {
-                      const auto level = std::clamp(static_cast<base::log::Level>(row.number(2)),
-                                                    base::log::Level::trace, base::log::Level::error);
+                      const auto level =
+                          base::parse_enum<base::log::Level>(base::log::log_level_names, row.text(2))
+                              .value_or(base::log::Level::info);
                       response.events.push_back(
                           {row.number(0), {row.number(1), level, row.text(3), row.text(4), row.text(5)}});
                   });

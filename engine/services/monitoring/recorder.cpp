@@ -3,6 +3,7 @@
 #include "metrics/broker_dimension.h"
 #include "metrics/catalogue.h"
 #include "metrics/documents.h"
+#include "platform/damaged_files.h"
 #include "platform/private_files.h"
 
 #include <fmt/ranges.h>
@@ -143,6 +144,10 @@ void Recorder::open_stores() {
     std::error_code error;
     const bool is_there = !run_.folder.empty() && cluster_.disk.exists(file) && !fs::is_symlink(file, error);
     stores_.emplace(running_ || is_there ? file : fs::path());
+
+    const std::optional<base::Error> newer = stores_->database.newer_version_error();
+    newer_store_ = newer ? newer->detail : "";
+    if (newer) stores_.emplace(fs::path());
 }
 
 void Recorder::flush_stores(bool everything) {
@@ -172,9 +177,9 @@ void Recorder::flush_stores(bool everything) {
         stores_.reset();
         if (!kept.error().is(base::ErrorCategory::corruption)) return;
 
-        base::log::warn("cluster", "Renamed {0} to {0}.damaged: metrics and logs start empty", file);
-        for (const char* part : {"", "-wal", "-shm"})
-            (void)cluster_.disk.rename(file + part, file + ".damaged" + part);
+        const auto aside = platform::set_aside_damaged(file, kept.error().detail);
+        for (const char* part : {"-wal", "-shm"})
+            if (aside) (void)cluster_.disk.rename(file + part, aside->string() + part);
     } else if (everything || ticks_ % 60 == 0 || (errors_.contains("delivery") && ticks_ % 2 == 0)) {
         set_error("delivery", deliver_all());
     }
@@ -278,7 +283,7 @@ void Recorder::set_error(const char* about, const std::string& error) {
 }
 
 void Recorder::publish_status() {
-    api::MonitoringRow row{.open_monitoring = open_monitoring()};
+    api::MonitoringRow row{.open_monitoring = open_monitoring(), .newer_store = newer_store_};
 
     for (const metrics::AlarmEvaluator& evaluator : evaluators_) {
         const auto shared = shared_statuses_.find(evaluator.alarm().name);
@@ -301,20 +306,7 @@ void Recorder::load_changed_settings() {
 
 /// Reloads the settings on every use, because the user may have edited the file.
 base::Result<> Recorder::load_settings() {
-    const fs::path file = run_.folder / settings_name;
-    base::Result<api::MonitoringSettings> read =
-        api::MonitoringSettings{.alarms = metrics::recommended_alarms()};
-
-    if (!run_.folder.empty() && cluster_.disk.exists(file)) {
-        // The file must be private: it names commands to run, and webhook URLs are secrets.
-        const auto text = platform::read_private_file(file);
-        read = text ? metrics::parse_settings(*text) : text.error();
-        if (text && !read) {
-            read = base::Error(read.error(), fmt::format("{}: {} Fix or delete the file.", file.string(),
-                                                         read.error().detail));
-        }
-    }
-
+    base::Result<api::MonitoringSettings> read = read_settings_file(run_.folder);
     set_error("settings", read ? "" : "Alarms and log settings were not read. " + read.error().detail);
     apply(read ? std::move(*read) : settings_);
 
@@ -346,8 +338,7 @@ api::ResponseBody
 Recorder::change_settings(const std::function<std::string(api::MonitoringSettings&)>& change) {
     if (run_.folder.empty() || !cluster_.disk.exists(run_.folder))
         return refused("The cluster has no data folder yet: start it first.");
-    std::optional<platform::DirectoryLock> lock;
-    if (run_.shared) lock.emplace(run_.folder);
+    const platform::DirectoryLock lock(run_.folder);
     if (const auto loaded = load_settings(); !loaded) return api::Failed(loaded.error());
 
     api::MonitoringSettings wanted = settings_;

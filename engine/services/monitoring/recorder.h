@@ -11,13 +11,13 @@
 #include "services/monitoring/journal.h"
 #include "services/monitoring/log_store.h"
 #include "services/monitoring/series_store.h"
+#include "services/monitoring/settings_file.h"
 
 #include <set>
 
 namespace monitoring {
 
 inline constexpr const char* store_name = "watch.db";
-inline constexpr const char* settings_name = "watch.json";
 
 /// The commands, webhooks and log delivery folder in the settings of the cluster in `folder`.
 std::vector<api::Approval> approvals_needed(const api::MonitoringSettings& settings,
@@ -122,6 +122,7 @@ private:
     /// Values that were in the settings without an approval. SetAlarm never approves these.
     std::set<std::pair<api::ApprovalKind, std::string>> seen_unapproved_;
     std::optional<Stores> stores_;
+    std::string newer_store_; ///< As in api::MonitoringRow. `stores_` is then in memory.
     std::vector<metrics::AlarmEvaluator> evaluators_;  ///< In the order of the settings.
     std::optional<std::vector<std::string>> in_alarm_; ///< Stored names in ALARM, once loaded.
     AlarmStatuses shared_statuses_;                    ///< Those of the process that follow() follows.

@@ -13,6 +13,7 @@
 #include "session/local/services/monitoring_service.h"
 #include "session/local/services/recovery_service.h"
 #include "session/local/services/static_config_service.h"
+#include "session/local/services/stored_files_service.h"
 #include "session/local/services/topology_service.h"
 #include "session/local/services/workload_service.h"
 #include "session/local/tiered/remote_segments_service.h"
@@ -37,7 +38,7 @@ struct EmbeddedCluster::Services {
                             &log_cleanup,    &topology,        &restarts, &static_config,
                             &tiered_storage, &remote_segments, &workload, &default_port};
         for (const Extension& extension : base::extensions<Extension>()) extension.add_services(features);
-        cluster.services.insert(cluster.services.end(), {&access, &history, &ipc});
+        cluster.services.insert(cluster.services.end(), {&access, &history, &stored_files, &ipc});
 
         lifecycle.register_commands(cluster.commands);
         for (ClusterService* service : cluster.services) service->register_commands(cluster.commands);
@@ -61,6 +62,7 @@ struct EmbeddedCluster::Services {
     LocalAdminService local_admin{cluster, admin};
     DocumentService document{cluster};
     HistoryService history{cluster};
+    StoredFilesService stored_files{cluster};
     IpcService ipc{cluster, history};
     MonitoringService monitoring{cluster, approvals, [this] { history.save_new_events(); }};
     FaultService faults{cluster, monitoring.request_capture()};

@@ -1,1 +1,2 @@
-riparium_library(router HEADERS session LINKS riparium_platform riparium_api riparium_planner riparium_net)
+riparium_library(router HEADERS session LINKS riparium_platform riparium_api riparium_planner riparium_net
+    PRIVATE_LINKS riparium_monitoring)

@@ -38,6 +38,8 @@ base::Result<TemplateFile> read_template_file(const fs::path& path) {
     platform::PosixDisk disk;
     const auto content = platform::read_file(disk, path, serde::max_document_bytes);
     if (!content) return content.error();
+    if (content->empty() && path.filename() == template_file_name)
+        return base::Error(ErrorCategory::corruption, path.string() + " is empty. Restore or delete it.");
     if (content->empty()) return TemplateFile();
 
     const std::string text(base::as_text(*content));

@@ -483,7 +483,7 @@ class Restart(unittest.TestCase):
             with Server('--data-dir', folder):
                 self.assertIn('watch.json: alarms[3].periods', ctl(folder, 'alarm', 'recommended')[2])
                 self.assertEqual(settings.read_text(), broken)
-                until(lambda: 'start empty' in ctl_output(folder, 'logs'), 'a new store')
+                until(lambda: 'renamed to watch.db.damaged' in ctl_output(folder, 'logs'), 'a new store')
 
 
 if __name__ == '__main__':

@@ -2,6 +2,7 @@
 
 #include "base/json/members.h"
 #include "features/scenarios/api/scenario_file.h"
+#include "platform/damaged_files.h"
 #include "platform/private_files.h"
 #include "session/local/security/approval_store.h"
 #include "session/local/topology/address_registry.h"
@@ -26,7 +27,10 @@ std::filesystem::path lab_progress_file(const Scenario& scenario) {
 
 LabProgress load_lab_progress(const Scenario& scenario) {
     const auto text = platform::read_private_file(lab_progress_file(scenario));
-    const base::JsonObject json = base::parse_object(text ? *text : "").value_or(base::JsonObject());
+    const auto stored = base::parse_object(text ? *text : "{}");
+    if (!stored) (void)platform::set_aside_damaged(lab_progress_file(scenario), "it is not a JSON object");
+
+    const base::JsonObject json = stored.value_or(base::JsonObject());
     const auto count = [&](const char* name, std::int64_t limit) {
         return static_cast<int>(std::clamp<std::int64_t>(base::number_at(json, name), 0, limit));
     };

@@ -1,6 +1,7 @@
 #include "session/local/faults/replaced_quotas.h"
 
 #include "base/log.h"
+#include "platform/damaged_files.h"
 #include "platform/private_files.h"
 #include "session/local/cluster_context.h"
 
@@ -75,8 +76,9 @@ base::Result<ReplacedQuotas> load_replaced_quotas(const std::filesystem::path& d
     boost::system::error_code error;
     const auto list = boost::json::try_value_to<QuotaList>(boost::json::parse(*text, error));
     if (!list) {
-        base::log::warn("cluster", "{} is damaged. Check whether a scenario has left a quota.",
-                        (data_dir / replaced_quotas_file).string());
+        const auto kept = platform::set_aside_damaged(data_dir / replaced_quotas_file,
+                                                      "check whether a scenario has left a quota");
+        if (!kept) return kept.error();
         return quotas;
     }
 

@@ -3,6 +3,7 @@
 #include "base/log.h"
 #include "kafka/broker/api_handlers.h"
 #include "kafka/wire/api_table.h"
+#include "platform/damaged_files.h"
 
 #include <fmt/format.h>
 
@@ -50,8 +51,12 @@ void FaultService::on_opened() {
     stores_losses_ = !cluster_.data_dir.temporary();
     if (!stores_losses_) return;
     const auto stored = load_losses(cluster_.encrypted_disk, cluster_.data_dir.path());
-    if (!stored) return base::log::warn("cluster", "{}", stored.error().detail);
-    cluster_.state.restore_loss_state(*stored);
+    if (stored) return cluster_.state.restore_loss_state(*stored);
+
+    const auto kept =
+        platform::set_aside_damaged(cluster_.data_dir.path() / loss_list_name, stored.error().detail);
+    stores_losses_ = kept.has_value();
+    if (!kept) base::log::warn("cluster", "{}", kept.error().detail);
 }
 
 void FaultService::start() {

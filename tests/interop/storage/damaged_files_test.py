@@ -1,0 +1,140 @@
+"""A stored file that cannot be read is never reset, skipped silently or a reason for wider access."""
+
+import contextlib
+import json
+import os
+import pathlib
+import sqlite3
+import subprocess
+import unittest
+
+from harness.control import status
+from harness.server import CTL, Folder, Server, ripariumctl, run_cli
+from harness.waiting import until, until_equal
+
+NEWER = '{"version": 99}'
+
+
+def problems(*target):
+    report = json.loads(run_cli('status', '--check', '-o', 'json', *target, code=None).stdout)
+    return [it['detail'] for it in report['problems'] if it['kind'] == 'file_unreadable']
+
+
+class DamagedFiles(unittest.TestCase):
+    def setUp(self):
+        self.data = pathlib.Path(self.enterContext(Folder()))
+        with self.server() as server:
+            server.ctl('topic', 'create', 'orders')
+
+    def server(self):
+        return Server('--preset', 'single', '--data-dir', self.data)
+
+    def write(self, path, text):
+        path.write_text(text)
+        path.chmod(0o600)
+
+    def test_a_cluster_without_its_settings_does_not_start_until_it_is_reset(self):
+        with self.server() as server:
+            server.ctl('cluster', 'listeners', 'scram')
+        nodes = self.data / 'nodes.json'
+        intact = nodes.read_text()
+
+        def changed(**members):
+            return json.dumps({**json.loads(intact), **members})
+
+        for text in (
+            intact[:500],
+            '',
+            '{}',
+            changed(layout={}),
+            changed(layout=None),
+            changed(document=7),
+            None,
+        ):
+            with self.subTest(text):
+                nodes.unlink() if text is None else nodes.write_text(text)
+                error = ripariumctl('serve', '--preset', 'single', '-d', self.data, code=1, timeout=60)
+                self.assertRegex(error, 'nodes.json.* access rules are unknown')
+                self.assertEqual(nodes.read_text() if nodes.exists() else None, text)
+
+        nodes.write_text('{"reset": true}')
+        with self.server() as server:
+            self.assertIn('orders', server.ctl('topic', 'list'))
+        self.assertNotIn('reset', json.loads(nodes.read_text()))
+
+    def test_an_unknown_member_of_the_node_list_survives_a_change(self):
+        nodes = self.data / 'nodes.json'
+        nodes.write_text(json.dumps({**json.loads(nodes.read_text()), 'owner': 'ada'}))
+        with self.server() as server:
+            server.ctl('broker', 'create', 'a')
+        self.assertEqual(json.loads(nodes.read_text())['owner'], 'ada')
+
+    def test_a_damaged_history_is_set_aside_and_reported_until_it_is_deleted(self):
+        with (self.data / 'events.jsonl').open('a') as events:
+            events.write('garbage\n')
+        names = 'events.bin', 'events.jsonl', 'losses.json', 'watch.db'
+        for name in 'events.bin', 'losses.json', 'watch.db':
+            self.write(self.data / name, 'garbage' * 1000)
+        before = {name: (self.data / name).read_bytes() for name in names}
+
+        with self.server() as server:
+            until_equal(lambda: len(problems('-d', self.data)), len(names))
+            run_cli('status', '--check', '-d', self.data, code=3)
+            self.assertIn('topic_created', server.ctl('cluster', 'events', '--all'))
+
+            for name in names:
+                kept = self.data / f'{name}.damaged'
+                self.assertEqual(kept.read_bytes(), before[name])
+                kept.unlink()
+            until_equal(lambda: problems('-d', self.data), [])
+
+    def test_files_of_a_newer_build_are_reported_and_left_alone(self):
+        for name in 'templates.yaml', 'watch.json', 'plan-journal.json':
+            self.write(self.data / name, NEWER)
+        with contextlib.closing(sqlite3.connect(self.data / 'watch.db')) as database:
+            database.execute('PRAGMA user_version = 99')
+        names = 'templates.yaml', 'watch.json', 'plan-journal.json', 'watch.db'
+        before = {name: (self.data / name).read_bytes() for name in names}
+
+        with self.server():
+            for name in names:
+                expected = f'{name} was written by a newer Riparium'
+                until(lambda expected=expected: expected in str(status(self.data)['problems']), expected)
+            for line in 'template save a --value b', 'alarm recommended', 'reassign dismiss':
+                self.assertIn('newer Riparium', ripariumctl(*line.split(), '-d', self.data, code=1))
+        self.assertEqual({name: (self.data / name).read_bytes() for name in names}, before)
+
+    def test_the_files_of_a_context_are_checked_too(self):
+        with self.server() as server:
+            ripariumctl('context', 'create', 'lab', '-b', server.bootstrap)
+            self.addCleanup(ripariumctl, 'context', 'delete', 'lab', '--yes')
+            folder = pathlib.Path(os.environ['XDG_STATE_HOME'], 'riparium/contexts/lab')
+
+            self.write(folder / 'templates.yaml', '')
+            self.assertRegex(str(problems('--context', 'lab')), 'templates.yaml is empty')
+
+            self.write(folder / 'cluster-id', '')
+            self.assertIn('cluster-id', ripariumctl('topic', 'list', '--context', 'lab', code=1))
+            self.assertEqual((folder / 'cluster-id').read_text(), '')
+
+    def test_changes_at_the_same_time_all_take_effect(self):
+        ripariumctl('context', 'create', 'busy', '-b', '127.0.0.1:1', '--read-write')
+        self.addCleanup(ripariumctl, 'context', 'delete', 'busy', '--yes')
+        lines = []
+        for number in range(6):
+            lines.append(f'context set busy -X client.id.{number}=x')
+            lines.append(f'template save t{number} --value x -d {self.data}')
+
+        processes = [subprocess.Popen([CTL, *line.split()]) for line in lines]
+        self.assertEqual({it.wait() for it in processes}, {0})
+        context, templates = (
+            ripariumctl('context', 'describe', 'busy'),
+            ripariumctl('template', 'list', '-d', self.data),
+        )
+        for number in range(6):
+            self.assertIn(f'client.id.{number}', context)
+            self.assertIn(f't{number}', templates.split())
+
+
+if __name__ == '__main__':
+    unittest.main()
