@@ -52,15 +52,11 @@ base::Result<std::vector<api::Context>> listContexts(QStringList* errors) {
 
 /// Saving the connection settings accepts a changed cluster ID. The read-only switch saves the context too,
 /// but must not accept anything.
-base::Result<> saveContext(const api::Context& context) {
-    const contexts::ContextStore store;
-    const auto before = store.list();
-    if (const auto saved = store.save(context); !saved) return saved;
-    if (!before) return {};
-    for (const api::Context& previous : *before) {
-        if (previous.name == context.name && previous.read_only == context.read_only)
-            if (const auto id = contexts::accept_refused_cluster_id(context); !id) return id.error();
-    }
+base::Result<> saveContext(const api::Context& context, const api::Context& original) {
+    if (const auto saved = contexts::ContextStore().save(context, original); !saved) return saved;
+    if (original.name.empty() || original.read_only != context.read_only) return {};
+
+    if (const auto id = contexts::accept_refused_cluster_id(context); !id) return id.error();
     return {};
 }
 
@@ -78,9 +74,11 @@ std::unique_ptr<api::Session> openContextSession(const api::Context& context) {
 ui::ContextPort engineContexts() {
     ui::ContextPort port;
     port.list = listContexts;
-    port.save = [](const api::Context& context, QObject* owner, ui::ResultCallback<void> done) {
+    port.save = [](const api::Context& context, const api::Context& original, QObject* owner,
+                   ui::ResultCallback<void> done) {
         computeInBackground(
-            owner, [context](const std::stop_token&) { return saveContext(context); }, std::move(done));
+            owner, [context, original](const std::stop_token&) { return saveContext(context, original); },
+            std::move(done));
     };
     port.remove = [](const QString& name, QObject* owner, ui::ResultCallback<void> done) {
         computeInBackground(

@@ -101,7 +101,8 @@ ui::ContextPort ScriptedContexts::port() {
         return all;
     };
 
-    port.save = [this](api::Context context, QObject*, const ui::ResultCallback<void>& done) {
+    port.save = [this](api::Context context, const api::Context&, QObject*,
+                       const ui::ResultCallback<void>& done) {
         if (!save_failure.empty()) return done(base::Error{kafka::ErrorCode::invalid_request, save_failure});
         for (const std::string& key : std::exchange(context.secret_keys, {}))
             context.properties.emplace(key, saved.at(context.name).properties.at(key));

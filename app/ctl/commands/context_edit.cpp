@@ -167,8 +167,9 @@ void identify_protected_cluster(const api::Context& context) {
         "Warning: Until its first connection, the context protects the cluster only at these addresses.");
 }
 
-/// Applies the options, and saves the context only if it is valid.
-int edit_and_save_context(const Invocation& call, api::Context context, const std::string& confirmation) {
+/// Applies the options, and saves the context only if it is valid. `original` is as in ContextStore::save().
+int edit_and_save_context(const Invocation& call, api::Context context, const api::Context& original,
+                          const std::string& confirmation) {
     for (const auto step : {apply_connection_options, apply_context_flags, check_required_options})
         if (const auto applied = step(call, context); !applied) return usage_error(applied.error().detail);
     if (context.bootstrap_servers.empty()) {
@@ -199,7 +200,7 @@ int edit_and_save_context(const Invocation& call, api::Context context, const st
             std::cerr << "Warning: " << warning << '\n';
     }
 
-    if (const auto saved = store.save(context); !saved) return report_failure(saved.error().detail);
+    if (const auto saved = store.save(context, original); !saved) return report_failure(saved.error().detail);
 
     identify_protected_cluster(context);
     return report_done(confirmation);
@@ -233,7 +234,7 @@ int context_add(const Invocation& call) {
         fmt::format("Added the {0} context {1}{2}. Test it with 'ripariumctl context test {1}'.",
                     call.has("--read-write") ? "read-write" : "read-only", name,
                     msk_cluster ? fmt::format(" for the {} listener", aws_sdk::listener_name(*context)) : "");
-    return edit_and_save_context(call, std::move(*context), confirmation);
+    return edit_and_save_context(call, std::move(*context), {}, confirmation);
 }
 
 void warn_of_unfinished_plan(const api::Context& context) {
@@ -271,7 +272,7 @@ int context_set(const Invocation& call) {
     }
 
     warn_of_unfinished_plan(*context);
-    return edit_and_save_context(call, std::move(*context),
+    return edit_and_save_context(call, *context, *context,
                                  fmt::format("Updated the context {}.", call.arguments[0]));
 }
 

@@ -50,11 +50,28 @@ ClusterIdRecord read_cluster_id(const std::filesystem::path& file, const api::Co
     return {sanitized_cluster_id(lines[0]), sanitized_cluster_id(lines[1])};
 }
 
+/// Without its record, a context would accept whichever cluster answers.
+base::Result<> check_cluster_id_file(const std::filesystem::path& file) {
+    if (std::error_code error; file.empty() || !exists(file, error)) return {};
+    if (const auto text = read_small_file(file); text && std::ranges::count(*text, '\n') >= 2) return {};
+
+    return config_error(fmt::format("The cluster's ID cannot be read from {}. Delete that file to accept the "
+                                    "cluster that answers at this address.",
+                                    file.string()));
+}
+
+/// Creates the file's folder. Returns null for an empty path.
+std::unique_ptr<platform::DirectoryLock> lock_cluster_id(const std::filesystem::path& file) {
+    if (file.empty()) return nullptr;
+
+    std::error_code ignored; // A write reports the failure.
+    std::filesystem::create_directories(file.parent_path().parent_path(), ignored);
+    (void)platform::make_private_folder(file.parent_path());
+    return std::make_unique<platform::DirectoryLock>(file.parent_path());
+}
+
 base::Result<> write_cluster_id(const std::filesystem::path& file, const api::Context& context,
                                 const ClusterIdRecord& record) {
-    std::error_code ignored; // make_private_folder() reports the failure.
-    std::filesystem::create_directories(file.parent_path().parent_path(), ignored);
-    if (const auto made = platform::make_private_folder(file.parent_path()); !made) return made;
     return platform::write_private_file(
         file, fmt::format("{}\n{}\n{}\n", context.bootstrap_servers, record.accepted, record.refused));
 }
@@ -108,6 +125,8 @@ base::Result<> check_cluster_id(const api::Context& context, const std::string& 
 
     const std::string id = sanitized_cluster_id(cluster_id);
     const std::filesystem::path file = cluster_id_file(context);
+    const auto lock = lock_cluster_id(file);
+    if (const auto readable = check_cluster_id_file(file); !readable) return readable;
     const ClusterIdRecord stored = file.empty() ? ClusterIdRecord() : read_cluster_id(file, context);
 
     ClusterIdRecord record = stored;
@@ -137,6 +156,7 @@ std::string recorded_cluster_id(const api::Context& context) {
 
 base::Result<std::string> accept_refused_cluster_id(const api::Context& context) {
     const std::filesystem::path file = cluster_id_file(context);
+    const auto lock = lock_cluster_id(file);
     const std::string id = file.empty() ? "" : read_cluster_id(file, context).refused;
     if (id.empty()) return id;
     if (const auto written = write_cluster_id(file, context, {id, ""}); !written) return written.error();

@@ -1,15 +1,19 @@
 // The folder holds NAME.json for each context, `current`, and secrets/ID.json. New secrets get a new ID and
 // are stored before the context that refers to them, so a crash never pairs a context with the wrong secrets.
+// While a change is in progress, the file `pending` lists its old and its new secrets. That change, or the
+// next one after a crash, deletes those to which the context does not refer.
 #include "session/contexts/context_store.h"
 
 #include "api/contexts/context_folders.h"
 #include "base/hash.h"
 #include "base/json/fields.h"
 #include "base/log.h"
+#include "base/stored_format.h"
 #include "base/text.h"
 #include "io/net/tls/secure_random.h"
 #include "platform/private_files.h"
 #include "session/contexts/client_settings.h"
+#include "session/contexts/context_merge.h"
 #include "session/contexts/files.h"
 #include "session/contexts/properties_file.h"
 #include "session/contexts/secret_service.h"
@@ -29,12 +33,18 @@ constexpr std::int32_t context_file_version = 1;
 struct SecretsRef {
     std::string id;                 ///< Empty if there are no secrets.
     std::int32_t keyring_items = 0; ///< 0 if they are in a file.
+
+    void fields(base::JsonFields& f) {
+        f("id", id);
+        f("keyring_items", keyring_items);
+    }
 };
 
 struct ContextFile {
     std::int32_t version = context_file_version;
     api::Context context;
     SecretsRef secrets;
+    base::JsonObject unknown_members;
 
     void fields(base::JsonFields& f) {
         f("version", version);
@@ -50,6 +60,17 @@ struct ContextFile {
         f.if_set("secrets.keys", context.secret_keys);
         f.if_set("secrets.id", secrets.id);
         f.if_set("secrets.keyring_items", secrets.keyring_items);
+        f.others(unknown_members);
+    }
+};
+
+struct PendingChange {
+    std::string context;
+    std::vector<SecretsRef> secrets;
+
+    void fields(base::JsonFields& f) {
+        f("context", context);
+        f("secrets", secrets);
     }
 };
 
@@ -133,9 +154,12 @@ base::Result<ContextFile> read_context_file(const fs::path& folder, const std::s
     const auto json = base::parse_object(*text);
     if (!json) return unusable("it is not valid JSON");
 
+    if (const auto supported = base::check_stored_version(path.string(), *json, context_file_version);
+        !supported)
+        return config_error(supported.error().detail);
+
     ContextFile file;
     if (const auto read = base::read_json(*json, file, name); !read) return unusable(read.error().detail);
-    if (file.version > context_file_version) return unusable("a newer version of Riparium wrote it");
     if (!file.secrets.id.empty() && !is_valid_name(file.secrets.id)) return unusable("secrets.id is invalid");
 
     file.context.name = name;
@@ -164,41 +188,75 @@ base::Result<std::string> storable_text(const base::JsonObject& json) {
     return text;
 }
 
-base::Result<SecretsRef> write_secrets(const fs::path& folder, const std::string& name,
-                                       const SecretsFile& file) {
-    SecretsRef secrets;
-    if (file.properties.empty()) return secrets;
-
-    secrets.id = fmt::format("{:02x}", fmt::join(net::secure_random(16), ""));
+/// `secrets` has the new ID, and says where they belong.
+base::Result<> write_secrets(const fs::path& folder, const std::string& name, const SecretsFile& file,
+                             SecretsRef& secrets) {
     const auto text = storable_text(base::to_json(file));
     if (!text) return text.error();
 
-    if (is_keyring_available()) {
+    if (secrets.keyring_items > 0) {
         const auto items = store_in_keyring(secrets.id, name, *text);
         if (!items) return items.error();
         secrets.keyring_items = *items;
-        return secrets;
+        return {};
     }
-    auto written = platform::make_private_folder(folder / "secrets");
-    if (written) written = platform::write_private_file(secrets_path(folder, secrets), *text);
-    if (!written) return written.error();
-    return secrets;
+
+    if (const auto made = platform::make_private_folder(folder / "secrets"); !made) return made;
+    return platform::write_private_file(secrets_path(folder, secrets), *text);
 }
 
 /// A failure is only logged, because no context refers to these secrets any more.
 void delete_secrets(const fs::path& folder, const SecretsRef& secrets) {
-    if (secrets.id.empty()) return;
+    if (!is_valid_name(secrets.id)) return;
 
     std::error_code error;
-    if (secrets.keyring_items == 0)
+    if (secrets.keyring_items == 0) {
+        fs::remove(secrets_path(folder, secrets) += ".tmp", error);
         fs::remove(secrets_path(folder, secrets), error);
-    else if (const auto removed = remove_from_keyring(secrets.id); !removed)
+    } else if (const auto removed = remove_from_keyring(secrets.id); !removed) {
         base::log::warn("contexts", "{}", removed.error().detail);
+    }
     if (error) {
         base::log::warn("contexts", "Cannot delete {}: {}.", secrets_path(folder, secrets).string(),
                         error.message());
     }
 }
+
+/// Locks the folder for one change, and deletes the secrets that this or an interrupted change leaves unused.
+class ContextChange {
+public:
+    explicit ContextChange(const fs::path& folder) : folder_(folder), lock_(folder) { finish_pending(); }
+    ~ContextChange() { finish_pending(); }
+    ContextChange(const ContextChange&) = delete;
+    ContextChange& operator=(const ContextChange&) = delete;
+
+    /// Call it before any of these secrets is written, or loses its context.
+    base::Result<> announce(const PendingChange& change) const {
+        return platform::write_private_file(folder_ / "pending", base::json_text(base::to_json(change)));
+    }
+
+private:
+    void finish_pending() const {
+        const auto text = read_small_file(folder_ / "pending");
+        if (!text) return;
+
+        PendingChange change;
+        (void)base::read_json(base::parse_object(*text).value_or(base::JsonObject()), change, {});
+        const auto file = read_context_file(folder_, change.context);
+        const bool is_damaged = !file && require_context(folder_, change.context);
+
+        for (const SecretsRef& secrets : change.secrets) {
+            const bool may_be_used = file ? file->secrets.id == secrets.id : is_damaged;
+            if (!may_be_used) delete_secrets(folder_, secrets);
+        }
+
+        std::error_code ignored;
+        fs::remove(folder_ / "pending", ignored);
+    }
+
+    const fs::path folder_;
+    const platform::DirectoryLock lock_;
+};
 
 base::Result<> delete_context_workspaces(const fs::path& folder, const std::string& name) {
     const fs::path workspaces = api::context_workspace_folder(folder, name);
@@ -258,8 +316,9 @@ base::Result<api::Context> add_secrets(const fs::path& folder, api::Context cont
     return context;
 }
 
-/// Moves the secrets of `file.context` into a new entry of the keyring or a new file.
-base::Result<> split_off_secrets(const fs::path& folder, ContextFile& file) {
+/// Moves the secrets of `file.context` into a new entry of the keyring or a new file, which replaces
+/// `file.secrets`.
+base::Result<> split_off_secrets(const fs::path& folder, const ContextChange& change, ContextFile& file) {
     auto complete = add_secrets(folder, file.context);
     if (!complete) return complete.error();
     file.context = std::move(*complete);
@@ -272,10 +331,38 @@ base::Result<> split_off_secrets(const fs::path& folder, ContextFile& file) {
         file.context.secret_keys.push_back(key);
     }
 
-    const auto stored = write_secrets(folder, file.context.name, secrets);
-    if (!stored) return stored.error();
-    file.secrets = *stored;
-    return {};
+    const SecretsRef replaced = std::exchange(file.secrets, {});
+    if (!secrets.properties.empty())
+        file.secrets = {fmt::format("{:02x}", fmt::join(net::secure_random(16), "")),
+                        is_keyring_available() ? 1 : 0};
+    if (replaced.id.empty() && file.secrets.id.empty()) return {};
+
+    if (const auto announced = change.announce({file.context.name, {replaced, file.secrets}}); !announced)
+        return announced;
+    if (file.secrets.id.empty()) return {};
+    return write_secrets(folder, file.context.name, secrets, file.secrets);
+}
+
+/// Replaces the secrets that the user has written into the file by their keys.
+api::Context as_listed(api::Context context) {
+    for (const auto& [key, value] : std::exchange(context.properties, {})) {
+        if (is_secret_property(key, value))
+            context.secret_keys.push_back(key);
+        else
+            context.properties.emplace(key, value);
+    }
+    return context;
+}
+
+/// Returns the file that an edit starts from.
+base::Result<ContextFile> file_to_edit(const fs::path& folder, const std::string& name, bool is_new) {
+    auto file = read_context_file(folder, name);
+    if (!is_new) return file;
+    if (!require_context(folder, name)) return ContextFile();
+    if (!file) return file;
+
+    return base::Error(base::ErrorCategory::refused,
+                       fmt::format("The context {} already exists. Choose another name.", name));
 }
 
 } // namespace
@@ -303,14 +390,7 @@ base::Result<std::vector<api::Context>> ContextStore::list(DamagedContexts* dama
             continue;
         }
 
-        // The user may have written a secret into the file.
-        for (const auto& [key, value] : std::exchange(file->context.properties, {})) {
-            if (is_secret_property(key, value))
-                file->context.secret_keys.push_back(key);
-            else
-                file->context.properties.emplace(key, value);
-        }
-        contexts.push_back(std::move(file->context));
+        contexts.push_back(as_listed(std::move(file->context)));
     }
 
     return contexts;
@@ -331,58 +411,45 @@ base::Result<api::Context> ContextStore::with_secrets(api::Context context) cons
     return add_secrets(folder_, std::move(context));
 }
 
-base::Result<> ContextStore::save(const api::Context& context) const {
-    if (const auto valid = check_saveable(context); !valid) return valid;
+base::Result<> ContextStore::save(const api::Context& edited, const api::Context& original) const {
+    if (const auto valid = check_saveable(edited); !valid) return valid;
     if (const auto made = create_private_folder(folder_); !made) return made;
-    (void)create_private_folder(state_folder(context.name).parent_path()); // Its user reports a failure.
-    const platform::DirectoryLock lock(folder_);
-    const auto previous = read_context_file(folder_, context.name);
-    if (!previous && require_context(folder_, context.name)) return previous.error();
+    (void)create_private_folder(state_folder(edited.name).parent_path()); // Its user reports a failure.
 
-    ContextFile file;
-    file.context = context;
-    make_paths_absolute(file.context.properties);
+    const ContextChange change(folder_);
+    const bool is_new = original.name.empty();
+    auto file = file_to_edit(folder_, edited.name, is_new);
+    if (!file) return file.error();
 
-    const bool kept = previous && keeps_secrets(context, previous->context);
-    if (kept)
-        file.secrets = previous->secrets;
-    else if (const auto split = split_off_secrets(folder_, file); !split)
-        return split;
+    const api::Context previous = file->context;
+    file->version = context_file_version;
+    file->context = is_new ? edited : merge_context_edit(as_listed(previous), original, edited);
+    if (const auto valid = check_route(file->context); !valid) return valid;
+    make_paths_absolute(file->context.properties);
 
-    const auto abandon = [&](const base::Error& error) {
-        if (!kept) delete_secrets(folder_, file.secrets);
-        return error;
-    };
-    const auto text = storable_text(base::to_json(file));
-    if (!text) return abandon(text.error());
+    if (!keeps_secrets(file->context, previous))
+        if (const auto split = split_off_secrets(folder_, change, *file); !split) return split;
+    const auto text = storable_text(base::to_json(*file));
+    if (!text) return text.error();
 
     // Before the context is written, so that a crash leaves no production records on disk.
-    if (context.production && !(previous && previous->context.production)) {
-        const auto erased = delete_context_workspaces(folder_, context.name);
-        if (!erased) return abandon(erased.error());
-    }
-
-    const auto written = platform::write_private_file(context_path(folder_, context.name), *text);
-    if (kept) return written;
-
-    // The file may have been replaced even if syncing it failed.
-    const auto saved = read_context_file(folder_, context.name);
-    if (!written && (!saved || saved->secrets.id != file.secrets.id))
-        delete_secrets(folder_, file.secrets);
-    else if (previous)
-        delete_secrets(folder_, previous->secrets);
-    return written;
+    if (file->context.production && !previous.production)
+        if (const auto erased = delete_context_workspaces(folder_, edited.name); !erased) return erased;
+    return platform::write_private_file(context_path(folder_, edited.name), *text);
 }
 
 base::Result<> ContextStore::remove(const std::string& name) const {
     if (const auto exists = require_context(folder_, name); !exists) return exists;
-    const platform::DirectoryLock lock(folder_);
+    const ContextChange change(folder_);
     const auto file = read_context_file(folder_, name);
+    // On a full disk, the deletion must work without the announcement.
+    const bool has_secrets = file && !file->secrets.id.empty();
+    const bool is_announced = has_secrets && change.announce({name, {file->secrets}});
 
     std::error_code error;
     if (const auto in_use = current(); in_use && *in_use == name) fs::remove(folder_ / "current", error);
     if (!error) fs::remove(context_path(folder_, name), error);
-    if (!error && file) delete_secrets(folder_, file->secrets);
+    if (!error && has_secrets && !is_announced) delete_secrets(folder_, file->secrets);
     if (!error) fs::remove_all(state_folder(name), error);
 
     if (!error) return delete_context_workspaces(folder_, name);

@@ -27,8 +27,9 @@ public:
     base::Result<api::Context> load(const std::string& name) const;
     /// Adds the stored secrets that `context.secret_keys` names, for testing an edited context.
     base::Result<api::Context> with_secrets(api::Context context) const;
-    /// Adds the context, or replaces the one with its name. It never replaces a damaged file.
-    base::Result<> save(const api::Context& context) const;
+    /// Saves what differs from `original`, the context as list() returned it, and keeps what others have
+    /// changed since. An `original` without a name adds a new context. It never replaces a damaged file.
+    base::Result<> save(const api::Context& edited, const api::Context& original = {}) const;
     /// Also deletes its secrets.
     base::Result<> remove(const std::string& name) const;
 

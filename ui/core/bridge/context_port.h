@@ -16,7 +16,10 @@ struct ContextPort {
     /// Without secrets. It leaves out a damaged file, and adds that file's error to `errors` unless it is
     /// null.
     std::function<base::Result<std::vector<api::Context>>(QStringList* errors)> list;
-    std::function<void(const api::Context& context, QObject* owner, ResultCallback<void> done)> save;
+    /// Saves what differs from `original`, which is from `list`. An `original` without a name adds a context.
+    std::function<void(const api::Context& context, const api::Context& original, QObject* owner,
+                       ResultCallback<void> done)>
+        save;
     std::function<void(const QString& name, QObject* owner, ResultCallback<void> done)> remove;
     /// Reads a Java client.properties file or a kcat configuration.
     std::function<base::Result<api::Context>(const QString& path)> importFile;
