@@ -41,14 +41,16 @@ class Storage(unittest.TestCase):
             until_equal(restarted.files, [])
         self.assertEqual([call.args[0].body for call in deliver.call_args_list], list('aabc'))
 
-    def test_a_damaged_file_is_kept_and_blocks_no_other(self):
-        (self.folder / '1.json').touch()
-        events = Outbox(self.folder)
-        events.add(Event(QUEUE, 'a'))
-
-        with self.assertLogs():
-            events.start(mock.Mock())
-        until_equal(events.files, [self.folder / '1.json'])
+    def test_a_file_that_cannot_be_read_is_kept_and_stops_the_start(self):
+        event = '"target": "a", "body": "b"'
+        for text, cause in (
+            ('', 'cannot be read'),
+            (f'{{{event}, "priority": 1}}', 'Update Riparium'),
+            (f'{{{event}, "version": 2}}', 'newer Riparium'),
+        ):
+            (self.folder / '1.json').write_text(text)
+            self.assertRaisesRegex(OSError, f'1.json.*{cause}', Outbox, self.folder)
+            self.assertEqual((self.folder / '1.json').read_text(), text)
 
     def test_an_event_that_cannot_be_saved_is_not_accepted(self):
         (self.folder / 'file').touch()

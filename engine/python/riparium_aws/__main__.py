@@ -47,7 +47,10 @@ async def serve(socket_name: str) -> None:
 
     from riparium_aws.adapter.emulator import Emulator
 
-    emulator = Emulator(find_gateway())
+    try:
+        emulator = Emulator(find_gateway())
+    except OSError as error:
+        sys.exit(str(error))
 
     def save_and_exit() -> None:
         # An orderly shutdown would first wait for running functions, and might be killed before it saves.

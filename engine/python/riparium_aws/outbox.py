@@ -16,7 +16,7 @@ import time
 from collections.abc import Callable
 
 from riparium_aws.json_types import JsonObject
-from riparium_aws.storage import write_atomically
+from riparium_aws.storage import read_stored, write_atomically
 
 CONCURRENT_INVOCATIONS = 10  # For each function. A queue or a topic gets its events in order.
 RETRY_SECONDS = 1.0
@@ -43,7 +43,11 @@ def service_of(arn: str) -> str:
 
 
 def read_event(path: pathlib.Path) -> Event:
-    return Event(**json.loads(path.read_text()))
+    """Raises OSError."""
+    try:
+        return Event(**read_stored(path))
+    except TypeError as error:
+        raise OSError(f'{path} cannot be read: {error}. Update Riparium, or remove the file.') from error
 
 
 @dataclasses.dataclass
@@ -56,7 +60,11 @@ class Outbox:
     """Thread-safe. Each target has its own threads, so one that waits delays no other."""
 
     def __init__(self, folder: pathlib.Path) -> None:
+        """Raises OSError if a saved event cannot be read."""
         self.folder = folder
+        for path in self.files():
+            read_event(path)
+
         self.lock = threading.Lock()
         self.last_number = max((int(path.stem) for path in self.files()), default=0)
         self.backlogs: dict[str, Backlog] = collections.defaultdict(Backlog)
@@ -79,10 +87,7 @@ class Outbox:
         with self.lock:
             self.deliver = deliver
             for path in self.files():
-                try:
-                    self.schedule(read_event(path).target, path)
-                except (OSError, TypeError, ValueError) as error:
-                    logging.error('The event %s cannot be read, and is left in place: %s', path, error)
+                self.schedule(read_event(path).target, path)
 
     def schedule(self, target: str, path: pathlib.Path) -> None:
         backlog = self.backlogs[target]

@@ -19,6 +19,22 @@ UNSAVED_ACTION = re.compile(
 write_errors: contextvars.ContextVar[list[object]] = contextvars.ContextVar('write_errors')
 
 
+def read_stored(path: pathlib.Path, version: int = 1, version_key: str = 'version') -> JsonObject:
+    """Raises OSError if the file is damaged, or has a format version above `version`."""
+    try:
+        content = json.loads(path.read_text())
+        stored_version = content.get(version_key, 1)
+    except (AttributeError, ValueError) as error:
+        raise OSError(f'{path} cannot be read: {error}. Restore or remove the file.') from error
+
+    if not isinstance(stored_version, int) or stored_version > version:
+        raise OSError(
+            f'{path} was written by a newer Riparium (format version {stored_version}, this program reads up '
+            f'to {version}). It was not changed. Update Riparium to open it.'
+        )
+    return dict(content)
+
+
 def sync(path: pathlib.Path) -> None:
     descriptor = os.open(path, os.O_RDONLY)
     try:

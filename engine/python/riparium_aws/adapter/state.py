@@ -14,7 +14,7 @@ from ministack.core import persistence
 
 from riparium_aws.adapter.patching import Module, Original, Response, replaces
 from riparium_aws.json_types import JsonObject
-from riparium_aws.storage import must_save, storage_failure, write_atomically, write_errors
+from riparium_aws.storage import must_save, read_stored, storage_failure, write_atomically, write_errors
 
 FOLDER = pathlib.Path(persistence.STATE_DIR)
 DATA_SERVICES = 'dynamodb', 'kinesis', 'sqs'
@@ -38,6 +38,10 @@ class State:
     """Belongs to the event loop. Other threads may call only on_loop()."""
 
     def __init__(self, loop: asyncio.AbstractEventLoop) -> None:
+        """Raises OSError for a file that MiniStack would skip, and later overwrite."""
+        for path in FOLDER.glob('*.json'):
+            read_stored(path, persistence._state_format_version(path.stem), '__ministack_format__')
+
         self.loop = loop
         self.is_restored = False
         self.unsaved: set[str] = set()

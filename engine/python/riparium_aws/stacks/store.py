@@ -15,7 +15,7 @@ from collections.abc import Iterator
 from riparium_aws.adapter.cloudformation import engine
 from riparium_aws.adapter.cloudformation.engine import Stack, StackKey
 from riparium_aws.json_types import JsonObject
-from riparium_aws.storage import write_atomically
+from riparium_aws.storage import read_stored, write_atomically
 
 FOLDER = pathlib.Path(os.environ['STATE_DIR']).with_name('stacks')
 KEPT_EVENTS = 2000
@@ -68,13 +68,7 @@ def save_if_possible(stack: Stack) -> None:
 def load() -> Iterator[Stack]:
     """Yields each saved stack, with its region as the current one."""
     for path in FOLDER.glob('*.json'):
-        try:
-            saved = json.loads(path.read_text())
-        except ValueError as error:
-            raise OSError(
-                f'The stack in {path} cannot be read: {error}. Restore or remove the file.'
-            ) from error
-
+        saved = read_stored(path)
         stack = saved['stack']
         engine.set_region(stack[StackKey.REGION])
         engine.stacks_by_name[stack['StackName']] = stack
