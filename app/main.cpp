@@ -20,6 +20,7 @@
 #include "ui/core/style/language.h"
 #include "ui/core/style/theme.h"
 #include "ui/shell/help/crash_notice.h"
+#include "ui/shell/help/damaged_settings.h"
 #include "ui/shell/main_window.h"
 
 #include <QApplication>
@@ -154,6 +155,7 @@ int main(int argc, char** argv) {
     ui::LogSource::instance().start(verbose ? base::log::Level::debug : base::log::Level::info);
 
     const Arguments arguments = parse(app);
+    const QString damagedSettings = ui::copyDamagedSettings();
     auto instance = std::make_unique<app::SingleInstance>();
     if (!needsOwnProcess(arguments) && instance->forward({arguments.document, arguments.start})) {
         std::fputs("Riparium is already running, and shows a window.\n", stderr);
@@ -180,6 +182,7 @@ int main(int argc, char** argv) {
     const auto finishStart = [&] {
         openInitialClusters(shell, arguments);
         ui::offerCrashReport(shell.window(), QString::fromStdString(crashReport.file));
+        ui::reportDamagedSettings(shell.window(), damagedSettings);
         instance->serve(
             [&](const auto& request) { app::showLaunchRequest(shell.window().windows(), request); });
     };

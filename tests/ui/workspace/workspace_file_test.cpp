@@ -1,5 +1,6 @@
 // The workspace file: damage, permissions, record content and several processes.
 
+#include "base/crc32c.h"
 #include "support/checks.h"
 #include "support/test_program.h"
 #include "ui/features/workspace/workspace_file.h"
@@ -42,6 +43,23 @@ private slots:
         QVERIFY(file.exists());
         QVERIFY(!file.permissions().testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
         QCOMPARE(ui::WorkspaceFile(folder.path(), 1).load().state, ui::WorkspaceState());
+    }
+    void the_file_of_a_newer_build_is_reported_and_left_alone() {
+        const QTemporaryDir folder;
+        const std::string header = R"({"workspace":{"version":99}})";
+        const QByteArray newer =
+            QByteArray::number(base::crc32c(base::as_bytes(header)), 16) + ' ' + header.c_str();
+        QFile file(folder.filePath(u"window-0-0.workspace"_s));
+        QVERIFY(file.open(QIODevice::ReadWrite | QIODevice::Unbuffered));
+        file.write(newer);
+
+        ui::WorkspaceFile workspace(folder.path(), 0);
+        VERIFY_CONTAINS(workspace.load().problem, u"newer Riparium"_s);
+        QCOMPARE(workspace.save(sample(), included), QString());
+
+        file.close();
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QCOMPARE(file.readAll(), newer);
     }
     void a_changed_byte_costs_only_its_tab() {
         QByteArray bytes = ui::encodeWorkspace(sample(), included);

@@ -10,6 +10,7 @@
 #include <QBuffer>
 #include <QCoreApplication>
 #include <QDateTime>
+#include <QLockFile>
 #include <QPainter>
 #include <QSettings>
 #include <QSvgGenerator>
@@ -25,6 +26,19 @@ namespace {
 struct Boards {
     Q_DECLARE_TR_FUNCTIONS(Boards)
 };
+
+/// All dashboards are one value of QSettings, which does not merge the changes of two processes.
+void changeDashboards(const std::function<void(QVariantMap&)>& change) {
+    QSettings settings;
+    QLockFile lock(settings.fileName() + ".boards"_L1);
+    lock.tryLock(std::chrono::seconds(2));
+    settings.sync();
+
+    QVariantMap all = settings.value("boards"_L1).toMap();
+    change(all);
+    settings.setValue("boards"_L1, all);
+    settings.sync();
+}
 
 QRect chartsBoundingRect(const std::vector<TimeChart*>& charts) {
     QRect area;
@@ -177,16 +191,29 @@ std::vector<metrics::Dashboard> customDashboards() {
     return all;
 }
 
+QString unreadableDashboardError() {
+    const QVariantMap all = QSettings().value("boards"_L1).toMap();
+    for (const auto& [name, text] : all.asKeyValueRange()) {
+        if (const auto board = metrics::parse_dashboard(text.toString().toStdString()); !board) {
+            return Boards::tr("The dashboard “%1” cannot be read, and stays in %2: %3")
+                .arg(name, QSettings().fileName(), qt(board.error().detail));
+        }
+    }
+    return {};
+}
+
 void saveDashboard(const metrics::Dashboard& board) {
-    QVariantMap all = QSettings().value("boards"_L1).toMap();
-    all[qt(board.name)] = qt(metrics::print_dashboard(board));
-    QSettings().setValue("boards"_L1, all);
+    changeDashboards([&](QVariantMap& all) {
+        const QString name = qt(board.name);
+        const QString replaced = all.value(name).toString();
+        if (!replaced.isEmpty() && !metrics::parse_dashboard(replaced.toStdString()))
+            all[name + ".damaged"_L1] = replaced;
+        all[name] = qt(metrics::print_dashboard(board));
+    });
 }
 
 void deleteDashboard(const std::string& name) {
-    QVariantMap all = QSettings().value("boards"_L1).toMap();
-    all.remove(qt(name));
-    QSettings().setValue("boards"_L1, all);
+    changeDashboards([&](QVariantMap& all) { all.remove(qt(name)); });
 }
 
 void resetChartSizes(metrics::Dashboard& board) {

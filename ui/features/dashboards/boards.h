@@ -18,7 +18,9 @@ metrics::Dashboard polledDashboard(const QString& kind, const QString& subject);
 /// MSK's tiered storage metrics, for one topic or, if `topicName` is empty, for all.
 metrics::Dashboard tieredStorageDashboard(const std::string& topicName);
 std::vector<metrics::Dashboard> customDashboards();
-/// Saves a custom dashboard, replacing one with the same name.
+/// Describes the first stored dashboard that customDashboards() leaves out. Empty if there is none.
+QString unreadableDashboardError();
+/// Saves a custom dashboard, replacing a readable one with the same name.
 void saveDashboard(const metrics::Dashboard& board);
 void deleteDashboard(const std::string& name);
 

@@ -6,6 +6,7 @@
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/metric_text.h"
 #include "ui/core/panes/dialog_frame.h"
+#include "ui/core/style/enum_setting.h"
 #include "ui/features/dashboards/alarm_dialog.h"
 #include "ui/features/dashboards/boards.h"
 #include "ui/features/dashboards/chart_grid.h"
@@ -20,6 +21,9 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+constexpr EnumSetting<BrokerView, 3> brokerViewSetting{
+    "dashboards/brokers", {{{"azs", BrokerView::azs}, {"top", BrokerView::top}, {"all", BrokerView::all}}}};
 
 constexpr auto customDashboardPrefix = "own:"_L1;
 
@@ -67,7 +71,9 @@ DashboardsPage::DashboardsPage(ClusterContext& cluster, QWidget* parent)
             [this] { QSettings().setValue("dashboards/board"_L1, kind()); });
     connect(dashboardCombo_, &Choice::activated, banner_, &QWidget::hide);
     connect(resourceCombo_, &Choice::changed, this, &DashboardsPage::showDashboard);
-    charts_->setBrokerView(static_cast<BrokerView>(QSettings().value("dashboards/brokers"_L1).toInt()));
+    charts_->setBrokerView(brokerViewSetting.get());
+    if (const QString error = unreadableDashboardError(); !error.isEmpty())
+        banner_->showMessage(Banner::Kind::warning, error);
 
     auto* slowly = new QTimer(this);
     connect(slowly, &QTimer::timeout, this, [this] {
@@ -172,7 +178,7 @@ void DashboardsPage::fillBrokerViewMenu(QMenu& menu) {
 
     const auto offer = [&](const QString& title, BrokerView view) {
         QAction* action = menu.addAction(title, this, [this, view] {
-            QSettings().setValue("dashboards/brokers"_L1, static_cast<int>(view));
+            brokerViewSetting.set(view);
             charts_->setBrokerView(view);
         });
         action->setCheckable(true);

@@ -17,7 +17,6 @@
 #include "ui/features/replay/replay_bar.h"
 
 #include <QResizeEvent>
-#include <QSettings>
 
 namespace ui {
 
@@ -192,7 +191,7 @@ void HomePage::refresh() {
     const PlannedChanges& changes = PlannedChanges::of(bridge);
     const std::shared_ptr<const PlanPreview> preview = changes.preview();
     CanvasOptions options{.topic = topic_,
-                          .measure = static_cast<BarMeasure>(QSettings().value(bar_measure_setting).toInt()),
+                          .measure = bar_measure_setting.get(),
                           .timeMs = moment.timeMs(),
                           .isPast = !moment.isLive()};
     std::vector<CanvasClient> clients;

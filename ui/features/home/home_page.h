@@ -4,7 +4,9 @@
 
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page.h"
+#include "ui/core/style/enum_setting.h"
 #include "ui/features/canvas/canvas_clients.h"
+#include "ui/features/canvas/canvas_state.h"
 
 #include <QTimer>
 
@@ -16,8 +18,13 @@ class NodeInspector;
 class PartitionInspector;
 class PlanPanel;
 
-/// The key in QSettings of the BarMeasure on the brokers' cards.
-inline constexpr QLatin1StringView bar_measure_setting("canvas/bars");
+/// What the bars on the brokers' cards show.
+inline constexpr EnumSetting<BarMeasure, 5> bar_measure_setting{"canvas/bars",
+                                                                {{{"replicas", BarMeasure::replicas},
+                                                                  {"leaders", BarMeasure::leaders},
+                                                                  {"diskUsage", BarMeasure::diskUsage},
+                                                                  {"dataSize", BarMeasure::dataSize},
+                                                                  {"bytesIn", BarMeasure::bytesIn}}}};
 
 class HomePage : public Page {
     Q_OBJECT

@@ -11,7 +11,6 @@
 #include <QClipboard>
 #include <QCoreApplication>
 #include <QGuiApplication>
-#include <QSettings>
 
 namespace ui {
 
@@ -50,11 +49,11 @@ void addBarMeasureActions(PaneRegistry& registry) {
 
     for (int measure = 0; measure < titles.size(); ++measure) {
         const auto choose = [measure](ClusterContext* cluster, QWidget*) {
-            QSettings().setValue(bar_measure_setting, measure);
+            bar_measure_setting.set(static_cast<BarMeasure>(measure));
             cluster->navigator().open({cluster->key(), u"home"_s, {u"topic"_s, QString()}});
         };
         const auto isChosen = [measure](const ClusterContext*) {
-            return QSettings().value(bar_measure_setting).toInt() == measure;
+            return bar_measure_setting.get() == static_cast<BarMeasure>(measure);
         };
 
         registry.add(ActionInfo{.id = u"canvas.bars.%1"_s.arg(measure),

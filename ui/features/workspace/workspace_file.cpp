@@ -113,6 +113,11 @@ std::optional<WorkspaceState> WorkspaceFile::read(const QString& path, RecordCon
     }
 
     DecodedWorkspace decoded = decodeWorkspace(file.readAll());
+    if (decoded.isNewer) {
+        problem =
+            tr("The workspace file %1 was written by a newer Riparium, and was left as it is.").arg(path);
+        return std::nullopt;
+    }
     if (!decoded.isDamaged) return std::move(decoded.state);
 
     if (allowed == RecordContent::omitted) {

@@ -2,6 +2,7 @@
 
 #include "base/crc32c.h"
 #include "base/json/members.h"
+#include "base/stored_format.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -154,8 +155,8 @@ DecodedWorkspace decodeWorkspace(const QByteArray& file) {
     for (const QByteArray& line : lines)
         if (addWorkspaceLine(decoded.state, parseWorkspaceLine(line))) ++intact;
 
-    decoded.isDamaged = header[u"version"].toInt() != workspace_version ||
-                        header[u"lines"].toInt() != intact || intact != lines.size() - 1;
+    decoded.isNewer = !base::check_stored_version({}, header[u"version"].toInt(), workspace_version);
+    decoded.isDamaged = header.isEmpty() || header[u"lines"].toInt() != intact || intact != lines.size() - 1;
     return decoded;
 }
 

@@ -55,6 +55,7 @@ QByteArray encodeWorkspace(const WorkspaceState& state, RecordContent content);
 struct DecodedWorkspace {
     WorkspaceState state; ///< Everything that was intact.
     bool isDamaged = false;
+    bool isNewer = false; ///< A newer Riparium wrote it, so the other members mean nothing.
 };
 DecodedWorkspace decodeWorkspace(const QByteArray& file);
 
