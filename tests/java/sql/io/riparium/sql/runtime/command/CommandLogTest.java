@@ -2,6 +2,7 @@ package io.riparium.sql.runtime.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.riparium.sql.catalog.Topic;
 import io.riparium.sql.format.FormatSpec;
@@ -74,9 +75,8 @@ class CommandLogTest {
     }
 
     @Test
-    void skipsUnknownVersionsAndReservedProperties() {
+    void skipsReservedProperties() {
         Map<String, String> facts = validate(COPY).facts();
-        append(new Command(Planner.VERSION + 1, offset, COPY, Map.of(), facts, Map.of()));
         append(new Command(Planner.VERSION, offset, COPY, Map.of("metric.reporters", "a.B"), facts,
                 Map.of()));
         assertEquals(Map.of(), log.state().queries());
@@ -92,16 +92,28 @@ class CommandLogTest {
         assertThrows(SqlException.class, () -> validate(statement));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"ripariumPlanVersion\":1000}",
+            "{\"ripariumPlanVersion\":2,\"validatedAt\":2,\"statement\":\"PAUSE ALL;\"}"})
+    void endsAtAnUnknownVersionAndKeepsTheDataOfAllQueries(String value) {
+        append(validate(COPY));
+        log.apply(offset++, null, value.getBytes(StandardCharsets.UTF_8));
+        log.apply(offset, null, validate("CREATE TYPE t AS INT;").encode());
+
+        assertTrue(log.versionError().orElseThrow().contains("offset 2"));
+        assertEquals(ServiceState.EMPTY, log.state());
+        assertEquals(Set.of(), log.terminatedQueries());
+    }
+
     @Test
-    void runsNothingFromTheTopicOfAnEarlierBuild() {
-        CommandLog earlier = new CommandLog();
-        Command command =
-                new Command(Planner.VERSION - 1, 0, "CREATE TYPE t AS INT;", Map.of(), Map.of(), Map.of());
+    void aQueryOfTheFirstReleaseKeepsItsTopicItsOffsetsAndItsStateVersion() {
+        appendVersion3("CREATE STREAM copy AS SELECT * FROM s;");
+        assertEquals(new Topic("COPY", 6, 3, 1000L), log.state().catalog().sources().get("COPY").topic());
 
-        earlier.apply(0, null, command.encode());
-
-        assertEquals(CommandLog.Owner.EARLIER_BUILD, earlier.owner());
-        assertEquals(ServiceState.EMPTY, earlier.state());
+        append(validate("CREATE OR REPLACE STREAM copy AS SELECT * FROM s WHERE v > 0;"));
+        QueryDefinition query = log.state().queries().get("CSAS_COPY_1");
+        assertEquals(3, query.stateVersion());
+        assertEquals(7, query.startOffsets().get(new TopicPartition("s", 0)).offset());
     }
 
     @Test
@@ -128,10 +140,22 @@ class CommandLogTest {
 
     private Command validate(String statement) {
         RecordedFacts facts = RecordedFacts.recording(CLUSTER);
-        log.state().apply(Parser.parse(statement, Map.of()), Map.of(), facts, offset, plan -> Map.of());
+        log.state().apply(Parser.parse(statement, Map.of()), Map.of(), facts, offset, Planner.VERSION, plan -> Map.of());
         Map<TopicPartition, OffsetAndMetadata> startOffsets =
                 Map.of(new TopicPartition("s", 0), new OffsetAndMetadata(100 * offset, Optional.of(3), ""));
         return new Command(Planner.VERSION, offset, statement, Map.of(), facts.toMap(), startOffsets);
+    }
+
+    /** Appends a record as the first release wrote it, for a statement that reads s and creates COPY. */
+    private void appendVersion3(String statement) {
+        String record = """
+                {"ripariumPlanVersion":3,"validatedAt":%d,"statement":"%s","properties":{},
+                "facts":{"topic:COPY":"","topic:s":"6,3,1000"},"startOffsets":{"s":{"0":7}},"startEpochs":{}}
+                """.formatted(offset, statement);
+        log.apply(offset, null, record.getBytes(StandardCharsets.UTF_8));
+
+        CommandLog.Outcome outcome = log.outcome(offset++).orElseThrow();
+        assertEquals(CommandLog.Status.SUCCESS, outcome.status(), outcome.message());
     }
 
     private CommandLog.Outcome append(Command command) {

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /** The inputs of planning one statement. The position is that of the whole statement. */
-record PlanContext(Catalog catalog, Map<String, ?> properties, Position position, ClusterFacts facts) {
+record PlanContext(Catalog catalog, Map<String, ?> properties, Position position, ClusterFacts facts,
+        int version) {
     String property(String name, String defaultValue) {
         String value = Objects.toString(properties.get(name), "");
         return value.isEmpty() ? defaultValue : value;
@@ -19,7 +20,8 @@ record PlanContext(Catalog catalog, Map<String, ?> properties, Position position
     FunctionConfig functionConfig() {
         return new FunctionConfig(
                 limit(FunctionConfig.COLLECT_LIST_LIMIT, FunctionConfig.DEFAULT.collectListLimit()),
-                limit(FunctionConfig.COLLECT_SET_LIMIT, FunctionConfig.DEFAULT.collectSetLimit()));
+                limit(FunctionConfig.COLLECT_SET_LIMIT, FunctionConfig.DEFAULT.collectSetLimit()),
+                version == Planner.OLDEST_VERSION);
     }
 
     private int limit(String name, int defaultValue) {

@@ -22,15 +22,23 @@ import java.util.Map;
 public final class Planner {
     /**
      * Must increase when a stored statement would get other results, columns, stores, internal topics or
-     * state layouts.
+     * state layouts. A statement is always planned with the version that it was stored with.
      */
-    public static final int VERSION = 3;
+    public static final int VERSION = 4;
+    /** The version of the first release. */
+    public static final int OLDEST_VERSION = 3;
 
     private final Catalog catalog;
     private final Map<String, ?> properties;
     private final ParsedStatement parsed;
+    private final int version;
 
     public Planner(Catalog catalog, Map<String, ?> properties, ParsedStatement parsed) {
+        this(catalog, properties, parsed, VERSION);
+    }
+
+    public Planner(Catalog catalog, Map<String, ?> properties, ParsedStatement parsed, int version) {
+        this.version = version;
         this.catalog = catalog;
         this.properties = properties;
         this.parsed = parsed;
@@ -78,7 +86,7 @@ public final class Planner {
     }
 
     private PlanContext context(ClusterFacts facts) {
-        return new PlanContext(catalog, properties, parsed.position(), facts);
+        return new PlanContext(catalog, properties, parsed.position(), facts, version);
     }
 
     private CatalogChange createType(CreateType create) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * Keeps the facts that a statement was planned with, so that replaying it gives the same plan. Not
@@ -42,15 +43,20 @@ public final class RecordedFacts implements ClusterFacts {
         String fact = fact("topic:" + name, () -> {
             Topic topic = live.topic(name);
             return topic == null ? ""
-                    : topic.partitions() + "," + topic.replicas() + "," + topic.retentionMs();
+                    : "partitions=" + topic.partitions() + ",replicas=" + topic.replicas() + ",retentionMs="
+                            + topic.retentionMs();
         });
         if (fact.isEmpty()) {
             return null;
         }
 
-        String[] parts = fact.split(",");
-        Long retention = parts[2].equals("null") ? null : Long.valueOf(parts[2]);
-        return new Topic(name, Integer.parseInt(parts[0]), Integer.parseInt(parts[1]), retention);
+        // Plan version 3 stored the three numbers without their names.
+        String named = fact.replaceFirst("^(\\d+),(-?\\d+),", "partitions=$1,replicas=$2,retentionMs=");
+        Map<String, String> members = Utils.parseMap(named, "=", ",");
+        String retention = members.get("retentionMs");
+        return new Topic(name, Integer.parseInt(members.get("partitions")),
+                Integer.parseInt(members.get("replicas")),
+                retention.equals("null") ? null : Long.valueOf(retention));
     }
 
     @Override

@@ -140,6 +140,7 @@ public final class SqlEngine {
     }
 
     public Catalog catalog() {
+        commands.requireReadable();
         return commands.state().catalog();
     }
 

@@ -2,7 +2,6 @@ package io.riparium.sql.runtime.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.riparium.sql.plan.Planner;
 import io.riparium.sql.runtime.common.Json;
 import io.riparium.sql.runtime.common.ServerException;
 import java.nio.charset.StandardCharsets;
@@ -26,11 +25,12 @@ public record Command(int planVersion, long validatedAt, String statement, Map<S
     private static final String VERSION = "ripariumPlanVersion";
 
     static CommandLog.Owner writerOf(JsonNode json) {
-        if (!json.has(VERSION)) {
-            return CommandLog.Owner.KSQLDB;
-        }
-        return json.get(VERSION).asInt() < Planner.VERSION ? CommandLog.Owner.EARLIER_BUILD
-                : CommandLog.Owner.RIPARIUM;
+        return json.has(VERSION) ? CommandLog.Owner.RIPARIUM : CommandLog.Owner.KSQLDB;
+    }
+
+    /** Returns 0 if the JSON has no version. A newer command may lack every other member. */
+    static int versionOf(JsonNode json) {
+        return json.path(VERSION).intValue();
     }
 
     /** Throws ServerException if the JSON is not a command. */

@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
  * Applies the records of the command topic, without I/O. A command takes effect only if its writer had seen
  * all earlier commands that took effect. Of two concurrent commands, all servers therefore apply the first.
  * Thread-safe.
+ *
+ * <p>The log ends at a command whose version it cannot read. That command may have replaced or ended any
+ * query, so from then on the state is empty. No query counts as terminated by that, so all keep their data.
  */
 public final class CommandLog {
     private static final Logger LOG = LoggerFactory.getLogger(CommandLog.class);
@@ -34,7 +37,7 @@ public final class CommandLog {
 
     /** Which product wrote the first command. */
     public enum Owner {
-        UNKNOWN, RIPARIUM, EARLIER_BUILD, KSQLDB
+        UNKNOWN, RIPARIUM, KSQLDB
     }
 
     /** What became of a record. The query ID is null unless it started a query. */
@@ -45,12 +48,17 @@ public final class CommandLog {
     private volatile ServiceState state = ServiceState.EMPTY;
     private Owner owner = Owner.UNKNOWN;
     private long lastAcceptedOffset = -1;
+    private volatile String versionError;
 
     /** Takes any record, in the order of the offsets. The key and the value may be null. */
     public synchronized void apply(long offset, byte[] key, byte[] value) {
+        if (versionError != null) {
+            return;
+        }
+
         String commandId = key == null ? "" : shorten(new String(key, StandardCharsets.UTF_8));
         try {
-            outcomes.put(offset, execute(offset, commandId, decode(value)));
+            outcomes.put(offset, read(offset, commandId, value));
         } catch (RuntimeException | StackOverflowError e) {
             String message = shorten(ServerException.describe(e));
             LOG.warn("Skipped the record at offset {} of the command topic: {}", offset, message);
@@ -64,6 +72,11 @@ public final class CommandLog {
 
     public ServiceState state() {
         return state;
+    }
+
+    /** Why the log has ended at a command of an unknown version. */
+    public Optional<String> versionError() {
+        return Optional.ofNullable(versionError);
     }
 
     public synchronized Owner owner() {
@@ -89,12 +102,31 @@ public final class CommandLog {
         return Set.copyOf(terminated);
     }
 
-    private Command decode(byte[] value) {
+    private Outcome read(long offset, String commandId, byte[] value) {
         JsonNode json = Json.parseObject(value == null ? new byte[0] : value);
         if (owner == Owner.UNKNOWN && json.has("statement")) {
             owner = Command.writerOf(json);
         }
-        return Command.decode(json);
+
+        if (Command.versionOf(json) > Planner.VERSION) {
+            return end(offset, commandId, Command.versionOf(json), "a newer Riparium. Upgrade this one.");
+        }
+
+        Command command = Command.decode(json);
+        if (command.planVersion() < Planner.OLDEST_VERSION) {
+            return end(offset, commandId, command.planVersion(),
+                    "a build before the first release. Choose another ksql.service.id.");
+        }
+        return execute(offset, commandId, command);
+    }
+
+    private Outcome end(long offset, String commandId, int version, String writerAndAdvice) {
+        versionError = "No query runs, and nothing was changed, because this server reads only plan versions "
+                + Planner.OLDEST_VERSION + " to " + Planner.VERSION + ". The statement at offset " + offset
+                + " of the command topic has version " + version + ", from " + writerAndAdvice;
+        LOG.error(versionError);
+        state = ServiceState.EMPTY;
+        return new Outcome(offset, commandId, Status.ERROR, versionError, null);
     }
 
     private Outcome execute(long offset, String commandId, Command command) {
@@ -105,18 +137,11 @@ public final class CommandLog {
             return new Outcome(offset, commandId, Status.CONFLICT, "Another statement came first.", null);
         }
 
-        // This precedes planning, so that servers of different versions agree on conflicts.
         lastAcceptedOffset = offset;
-        if (command.planVersion() != Planner.VERSION) {
-            throw ServerException.badRequest("The command has plan version " + command.planVersion()
-                    + ", but this server reads only version " + Planner.VERSION
-                    + ". Run the same Riparium on all servers.");
-        }
-
         ServiceState.Transition transition = state.apply(
                 Parser.parse(command.statement(), state.catalog().types()),
                 PropertyPolicy.validate(command.properties()), RecordedFacts.replaying(command.facts()),
-                command.validatedAt(), plan -> command.startOffsets());
+                command.validatedAt(), command.planVersion(), plan -> command.startOffsets());
         state.queries().keySet().stream().filter(id -> !transition.state().queries().containsKey(id))
                 .forEach(terminated::add);
         state = transition.state();

@@ -94,6 +94,14 @@ public final class CommandTopic {
         if (readError != null) {
             throw ServerException.unavailable(readError);
         }
+        requireReadable();
+    }
+
+    /** Throws ServerException after a command of an unknown version, when the state means nothing. */
+    public void requireReadable() {
+        log.versionError().ifPresent(error -> {
+            throw ServerException.unavailable(error);
+        });
     }
 
     /**
@@ -147,13 +155,7 @@ public final class CommandTopic {
                     + "Choose another ksql.service.id, or connect to that server.");
         }
 
-        if (owner == CommandLog.Owner.EARLIER_BUILD) {
-            return Optional.of("The topic " + partition.topic()
-                    + " was written by an earlier build of Riparium, so its "
-                    + "statements do not run. The topic was not changed. Choose another ksql.service.id.");
-        }
-
-        return Optional.ofNullable(readError);
+        return log.versionError().or(() -> Optional.ofNullable(readError));
     }
 
     /** Returns when this server has applied the command. The caller must have checked problem(). */
@@ -164,6 +166,7 @@ public final class CommandTopic {
                     .await(cluster.send(new ProducerRecord<>(partition.topic(), 0, key, command.encode())))
                     .offset();
             awaitOffset(offset);
+            requireReadable();
             return log.outcome(offset).orElseThrow();
         } catch (RetriableException | ServerException e) {
             throw ServerException

@@ -41,12 +41,12 @@ public record ServiceState(Catalog catalog, Map<String, QueryDefinition> queries
      * Throws SqlException if the statement is rejected. A statement without an effect keeps this instance.
      */
     public Transition apply(ParsedStatement parsed, Map<String, String> properties, ClusterFacts facts,
-            long queryNumber,
+            long queryNumber, int planVersion,
             Function<QueryPlan, Map<TopicPartition, OffsetAndMetadata>> startOffsets) {
         if (parsed.statement() instanceof Statement.ControlQuery control) {
             return control(control);
         }
-        CatalogChange change = new Planner(catalog, properties, parsed).change(facts, queryNumber);
+        CatalogChange change = new Planner(catalog, properties, parsed, planVersion).change(facts, queryNumber);
         if (change.catalog() == catalog) {
             return new Transition(this, change.message(), change, null);
         }
@@ -61,9 +61,10 @@ public record ServiceState(Catalog catalog, Map<String, QueryDefinition> queries
             }
 
             // A replaced query continues where it was.
+            QueryDefinition replaced = queries.get(id);
             started = new QueryDefinition(id, parsed.text(), change.query(), properties,
-                    queries.containsKey(id) ? queries.get(id).startOffsets()
-                            : startOffsets.apply(change.query()));
+                    replaced == null ? startOffsets.apply(change.query()) : replaced.startOffsets(),
+                    replaced == null ? planVersion : replaced.stateVersion());
             next.put(id, started);
         }
 

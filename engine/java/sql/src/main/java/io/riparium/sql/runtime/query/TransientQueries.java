@@ -1,6 +1,7 @@
 package io.riparium.sql.runtime.query;
 
 import io.riparium.sql.catalog.Source;
+import io.riparium.sql.plan.Planner;
 import io.riparium.sql.plan.PullPlan;
 import io.riparium.sql.plan.QueryPlan;
 import io.riparium.sql.runtime.cluster.TopicScanner;
@@ -59,7 +60,7 @@ public final class TransientQueries {
         run(consumers, output, () -> {
             QueryDefinition definition =
                     new QueryDefinition(id, request.parsed().text(), plan, request.properties(),
-                            context.startOffsets(plan, request.properties()));
+                            context.startOffsets(plan, request.properties()), Planner.VERSION);
             PushQuery query =
                     new PushQuery(definition,
                             new StreamsApplication(context, context.config().prefix() + id, definition));
