@@ -9,6 +9,7 @@ import confluent_kafka
 from harness.server import serve
 from harness.streaming_sql import EARLIEST, SqlServer, eventually
 
+SKIPPING_EXACTLY_ONCE = {'processing.guarantee': 'exactly_once_v2', 'ksql.fail.on.production.error': 'false'}
 KEYS = [f'k{n:02}' for n in range(20)]
 
 
@@ -94,26 +95,26 @@ class SqlTopologyTest(unittest.TestCase):
             self.sql.rows('SELECT * FROM closed EMIT CHANGES LIMIT 1;'), [['a', 1000, 2000, 2, 20]]
         )
 
-    def test_large_rows_do_not_stop_an_exactly_once_query(self):
+    def test_an_exactly_once_query_can_skip_large_rows(self):
         self.declare('TABLE', 'large', 1)
         self.produce('large', [('a', 'x' * 600_000)])
         self.produce('large', [('b', 'x' * 300_000)], headers={'h': 'x' * 600_000})
         self.produce('large', [('c', 'x')])
         self.sql.execute(
             'CREATE TABLE doubled AS SELECT k, v + v AS w FROM large;',
-            {'processing.guarantee': 'exactly_once_v2'},
+            SKIPPING_EXACTLY_ONCE,
         )
         self.assertEqual(
             self.sql.rows('SELECT k, LEN(w) FROM doubled EMIT CHANGES LIMIT 2;'), [['b', 600_000], ['c', 2]]
         )
 
-    def test_null_key_does_not_stop_a_query_into_a_compacted_topic(self):
+    def test_a_query_into_a_compacted_topic_can_skip_null_keys(self):
         self.declare('STREAM', 'keyless', 1)
         self.declare('TABLE', 'compacted', 1)
         self.produce('keyless', [('a', 'x'), (None, 'y'), ('b', 'z')])
         self.sql.execute(
             "CREATE STREAM copied WITH (KAFKA_TOPIC='compacted') AS SELECT * FROM keyless;",
-            {**EARLIEST, 'processing.guarantee': 'exactly_once_v2'},
+            {**EARLIEST, **SKIPPING_EXACTLY_ONCE},
         )
         self.expect('SELECT * FROM copied;', [['a', 'x'], ['b', 'z']])
 

@@ -48,9 +48,9 @@ class ExpressionCompilerTest {
                 i / 0E0              | DOUBLE         | Infinity
                 i / 0                | INT            | fails
                 d / 0.0              | DECIMAL(9, 6)  | fails
-                2147483647 + i       | INT            | fails
-                -2147483648 / -1     | INT            | fails
-                rowtime * rowtime    | BIGINT         | fails
+                2147483647 + i       | INT            | stops
+                -2147483648 / -1     | INT            | stops
+                rowtime * rowtime    | BIGINT         | stops
                 -no_i + l            | BIGINT         | null
                 i + NULL             | INT            | null
                 s + 'd'              | STRING         | abcd
@@ -64,7 +64,7 @@ class ExpressionCompilerTest {
         return typesAndValues("""
                 CAST(-d AS INT)                             | INT           | -12
                 CAST(1.9E0 AS BIGINT)                       | BIGINT        | 1
-                CAST(rowtime AS INT)                        | INT           | fails
+                CAST(rowtime AS INT)                        | INT           | stops
                 CAST(0E0 / 0 AS BIGINT)                     | BIGINT        | fails
                 CAST(d AS DECIMAL(2, 0))                    | DECIMAL(2, 0) | 13
                 CAST(0.005 AS DECIMAL(2, 2))                | DECIMAL(2, 2) | 0.01
@@ -152,12 +152,12 @@ class ExpressionCompilerTest {
 
     /** Each case has a true condition and a false one. */
     @TestFactory
-    Stream<DynamicTest> hasTwoValuedLogic() {
+    Stream<DynamicTest> evaluatesConditions() {
         return CaseTable.cases(
                 """
                         NOT no_i = 1                          | no_i <> 1
-                        NOT no_b                              | NULL = NULL
-                        no_b OR TRUE OR i / 0 = 1             | TRUE AND no_b AND i / 0 = 1
+                        (NOT no_b) IS NULL                    | NULL = NULL
+                        no_b OR TRUE OR i / 0 = 1             | no_b AND FALSE AND i / 0 = 1
                         no_i IS NULL                          | no_i IS NOT NULL
                         i IS DISTINCT FROM no_i               | no_i IS DISTINCT FROM NULL
                         i IS DISTINCT FROM l                  | i IS DISTINCT FROM 7.0

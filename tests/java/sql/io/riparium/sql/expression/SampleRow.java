@@ -2,6 +2,7 @@ package io.riparium.sql.expression;
 
 import io.riparium.sql.syntax.Expression.ColumnRef;
 import io.riparium.sql.syntax.Parser;
+import io.riparium.sql.types.RefusalException;
 import io.riparium.sql.types.SqlType.Struct;
 import io.riparium.sql.types.Types;
 import java.math.BigDecimal;
@@ -39,12 +40,14 @@ final class SampleRow {
         return value + errors.toString();
     }
 
-    /** Returns the value as text, or "fails". */
+    /** Returns the value as text, or "fails", or "stops" if it would stop a query. */
     static String evaluate(Compiled compiled) {
         try {
             return String.valueOf(compiled.evaluator().evaluate(VALUES));
         } catch (IllegalArgumentException | ArithmeticException error) {
             return "fails";
+        } catch (RefusalException error) {
+            return "stops";
         }
     }
 }

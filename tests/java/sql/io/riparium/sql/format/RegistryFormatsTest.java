@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.riparium.connect.converters.FakeRegistry;
 import io.riparium.sql.topology.SqlDriver;
+import io.riparium.sql.types.Column;
 import io.riparium.sql.types.Row;
 import java.util.List;
 import java.util.Map;
@@ -45,10 +46,12 @@ class RegistryFormatsTest {
         assertEquals(List.of(), serdes.registeredColumns("t", false, spec(format)));
 
         serdes.register("t", false, spec(format), Samples.ALL_TYPES, true);
-        // A Protobuf map has no place for a decimal's scale.
-        int exact = format.startsWith("PROTOBUF") ? 11 : Samples.ALL_TYPES.size();
-        assertEquals(Samples.ALL_TYPES.subList(0, exact),
-                serdes.registeredColumns("t", false, spec(format)).subList(0, exact));
+        if (format.startsWith("PROTOBUF")) {
+            // A Protobuf map has no place for a decimal's scale.
+            assertRefused("DECIMAL(precision, scale)", () -> serdes.registeredColumns("t", false, spec(format)));
+        } else {
+            assertEquals(Samples.ALL_TYPES, serdes.registeredColumns("t", false, spec(format)));
+        }
 
         byte[] record = serde.serializer().serialize("t", Samples.ALL_VALUES);
         assertEquals(Samples.ALL_VALUES, serde.deserializer().deserialize("t", record));
@@ -120,6 +123,13 @@ class RegistryFormatsTest {
         addSchema(format, fieldSchema);
         assertRefused(message,
                 () -> serde(format, columns).serializer().serialize("t", Samples.row(columns, row)));
+    }
+
+    @Test
+    void protobufKeepsTheTypesOfColumnsThatAreNotMaps() {
+        List<Column> columns = Samples.ALL_TYPES.subList(0, 11);
+        serdes.register("t", false, spec("PROTOBUF"), columns, true);
+        assertEquals(columns, serdes.registeredColumns("t", false, spec("PROTOBUF")));
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.riparium.sql.function;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.riparium.sql.expression.Compiled;
 import io.riparium.sql.expression.ExpressionCompiler;
@@ -24,17 +23,16 @@ import org.junit.jupiter.api.TestFactory;
 
 class AggregateTest {
     private static final Set<String> RETRACTABLE =
-            Set.of("COUNT", "SUM", "AVG", "COLLECT_LIST", "HISTOGRAM", "STDDEV_SAMPLE", "STDDEV_SAMP",
+            Set.of("COUNT", "SUM", "AVG", "COLLECT_LIST", "HISTOGRAM", "STDDEV_SAMPLE",
                     "CORRELATION");
 
     /** The arguments of a function for each row of a group. */
     private record Group(AggregateFunction function, List<Object[]> rows) {
-        /** Adds a range of rows. As in a store, each state is serialized, and must fit into a record. */
+        /** Adds a range of rows. As in a store, each state is serialized. */
         Object add(Object state, int from, int to) {
             for (int i = from; i < to; i++) {
                 byte[] stored = InternalSerde.ROW.serializer().serialize("",
                         new Row(function.add(state, rows.get(i), i)));
-                assertTrue(stored.length <= Limits.MAX_STATE_SIZE);
                 state = InternalSerde.ROW.deserializer().deserialize("", stored).get(0);
             }
             return state;

@@ -52,7 +52,7 @@ class FunctionTest {
         Stream.concat(FunctionCases.load("scalar.txt"), FunctionCases.load("aggregate.txt"))
                 .filter(Case::succeeds)
                 .forEach(test -> untested.remove(test.sql().substring(0, test.sql().indexOf('('))));
-        assertEquals(Set.of(), untested);
+        assertEquals(Set.of("STDDEV_SAMP"), untested); // Only stored statements may call it.
     }
 
     @Test

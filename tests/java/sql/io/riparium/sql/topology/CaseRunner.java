@@ -4,13 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.riparium.sql.catalog.Source;
+import io.riparium.sql.runtime.common.ServerException;
 import io.riparium.sql.syntax.Parser;
 import io.riparium.sql.syntax.Query;
 import io.riparium.sql.syntax.Script;
 import io.riparium.sql.syntax.SqlException;
+import io.riparium.sql.types.RefusalException;
 import io.riparium.sql.types.SqlType;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -34,6 +37,7 @@ import org.apache.kafka.common.utils.Utils;
  * STATEMENT;                        starts in upper case, and may continue on indented lines
  * > topic key | value @time ^h=v    an input; time and headers are optional; ~N in a key is a big-endian
  * int64
+ * stops topic key | value: reason   an input that stops the query, with this in its message
  * < topic key | value @time         the next record that was written
  * = [a, b]                          the next row of the last SELECT, followed by "deleted" for a tombstone
  * ! text: reason                    the statement was rejected at this text, with this in its message
@@ -71,6 +75,7 @@ final class CaseRunner {
                 requireNothingPending();
                 sql.pipe(record(parts[1], 0L));
             }
+            case "stops" -> expectRefusal(parts[1].split(": ", 2));
             case "<" -> expectRecord(parts[1]);
             case "=" -> {
                 assertFalse(rows.isEmpty(), "no row");
@@ -139,6 +144,13 @@ final class CaseRunner {
         assertContains(lastError.reason(), textAndReason[1]);
         String rest = lastError.position().statement().substring(lastError.position().column() - 1);
         assertTrue(rest.startsWith(textAndReason[0]), rest);
+    }
+
+    private void expectRefusal(String[] inputAndReason) {
+        requireNothingPending();
+        Exception error = assertThrows(RuntimeException.class, () -> sql.pipe(record(inputAndReason[0], 0L)));
+        assertTrue(RefusalException.isCauseOf(error), error::toString);
+        assertContains(ServerException.describe(error), inputAndReason[1]);
     }
 
     private void expectCorrection(String expected) {

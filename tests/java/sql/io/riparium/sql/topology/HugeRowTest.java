@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.riparium.sql.syntax.SqlException;
+import io.riparium.sql.types.RefusalException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -25,6 +26,7 @@ class HugeRowTest {
     private final SqlDriver sql = new SqlDriver();
 
     HugeRowTest() {
+        sql.execute("SET 'ksql.fail.on.production.error'='false';");
         sql.execute(
                 "CREATE STREAM s (s STRING, a ARRAY<STRUCT<x INT>>) WITH (KAFKA_TOPIC='s', FORMAT='JSON', "
                         + "PARTITIONS=1);");
@@ -107,7 +109,7 @@ class HugeRowTest {
         assertEquals(List.of("UNWRITABLE_ROW 1"),
                 sql.latest.diagnostics.drops().stream().map(drop -> drop.reason() + " " + drop.count())
                         .toList());
-        assertEquals(0, sql.pull("SELECT EXPLODE(a), s FROM s;").size());
+        assertThrows(RefusalException.class, () -> sql.pull("SELECT EXPLODE(a), s FROM s;"));
     }
 
     @Test

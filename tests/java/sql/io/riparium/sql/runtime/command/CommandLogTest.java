@@ -116,6 +116,20 @@ class CommandLogTest {
         assertEquals(7, query.startOffsets().get(new TopicPartition("s", 0)).offset());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"CREATE STREAM copy AS SELECT MAP(CAST(NULL AS STRING) := v) FROM s;",
+            "CREATE TABLE copy AS SELECT v, STDDEV_SAMP(v) FROM s GROUP BY v;"})
+    void aStatementOfTheFirstReleaseStaysValid(String statement) {
+        assertThrows(SqlException.class, () -> validate(statement));
+        appendVersion3(statement);
+    }
+
+    @Test
+    void aStatementOfTheFirstReleaseKeepsItsColumnNames() {
+        appendVersion3("CREATE STREAM copy AS SELECT STRUCT(v := 1)->v FROM s;");
+        assertEquals("V INTEGER", log.state().catalog().sources().get("COPY").schema().toString());
+    }
+
     @Test
     void recognizesTheTopicOfAnotherProduct() {
         CommandLog other = new CommandLog();

@@ -16,6 +16,8 @@ public final class ProtobufConverter extends RegistryConverter {
         NONE, OPTIONAL, WRAPPER
     }
 
+    /** The name of the string schema of a decimal whose field declares no scale. */
+    public static final String DECIMAL_TEXT = ProtobufReader.DECIMAL;
     public static final String WRAPPER_FOR_NULLABLES = "wrapper.for.nullables";
     private static final String OPTIONAL_FOR_NULLABLES = "optional.for.nullables";
 

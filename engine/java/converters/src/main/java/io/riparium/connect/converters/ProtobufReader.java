@@ -151,7 +151,7 @@ final class ProtobufReader {
                 // Connect's decimal needs one scale for all values.
                 case DECIMAL -> parameters.containsKey(Decimal.SCALE_FIELD)
                         ? Decimal.builder(Integer.parseInt(parameters.get(Decimal.SCALE_FIELD)))
-                        : SchemaBuilder.string();
+                        : SchemaBuilder.string().name(ProtobufConverter.DECIMAL_TEXT);
                 case DATE -> Date.builder();
                 case TIME -> Time.builder();
                 case TIMESTAMP -> Timestamp.builder();

@@ -3,6 +3,7 @@ package io.riparium.sql.expression;
 import io.riparium.sql.syntax.Operator;
 import io.riparium.sql.syntax.SqlException;
 import io.riparium.sql.types.Decimals;
+import io.riparium.sql.types.IntegerOverflowException;
 import io.riparium.sql.types.SqlType.Decimal;
 import io.riparium.sql.types.SqlType.Primitive;
 import io.riparium.sql.types.SqlType;
@@ -45,8 +46,8 @@ final class Arithmetic {
         }
 
         BinaryOperator<Object> function =
-                type == Primitive.INTEGER ? integers(operator)
-                        : type == Primitive.BIGINT ? longs(operator) : doubles(operator);
+                type == Primitive.INTEGER ? namingOverflow(integers(operator))
+                        : type == Primitive.BIGINT ? namingOverflow(longs(operator)) : doubles(operator);
         return nullIfEitherIs(type, left.as(type), right.as(type), function);
     }
 
@@ -90,11 +91,15 @@ final class Arithmetic {
     }
 
     private static Object negated(Object value) {
+        if (Objects.equals(value, Integer.MIN_VALUE) || Objects.equals(value, Long.MIN_VALUE)) {
+            throw new IntegerOverflowException();
+        }
+
         if (value instanceof Integer number) {
-            return Math.negateExact(number);
+            return -number;
         }
         if (value instanceof Long number) {
-            return Math.negateExact(number);
+            return -number;
         }
         if (value instanceof Double number) {
             return -number;
@@ -125,6 +130,17 @@ final class Arithmetic {
             case MULTIPLY -> BigDecimal::multiply;
             case DIVIDE -> (a, b) -> a.divide(b, scale, RoundingMode.HALF_UP);
             default -> (a, b) -> a.remainder(b).setScale(scale);
+        };
+    }
+
+    /** Java has one exception for overflow and for division by zero. A right operand of zero never overflows. */
+    private static BinaryOperator<Object> namingOverflow(BinaryOperator<Object> function) {
+        return (a, b) -> {
+            try {
+                return function.apply(a, b);
+            } catch (ArithmeticException error) {
+                throw ((Number) b).longValue() == 0 ? error : new IntegerOverflowException();
+            }
         };
     }
 

@@ -12,22 +12,34 @@ import java.util.function.ToIntFunction;
 final class Conditionals {
     private Conditionals() {}
 
+    /** NULL is unknown: it gives NULL unless another operand decides the result. */
     static Compiled junction(Operator operator, List<Operand> operands) {
-        List<Predicate<Object[]>> conditions = operands.stream().map(Operand::condition).toList();
+        List<Evaluator> conditions = operands.stream().map(Operand::truthValue).toList();
         boolean decisive = operator == Operator.OR;
-        return new Compiled(Primitive.BOOLEAN,
-                row -> indexOf(conditions, decisive, row) < conditions.size() ? decisive : !decisive);
+
+        return new Compiled(Primitive.BOOLEAN, row -> {
+            boolean unknown = false;
+            for (Evaluator condition : conditions) {
+                Object value = condition.evaluate(row);
+                if (value == null) {
+                    unknown = true;
+                } else if (value.equals(decisive)) {
+                    return decisive;
+                }
+            }
+            return unknown ? null : !decisive;
+        });
     }
 
     static Compiled not(Operand operand) {
-        Predicate<Object[]> condition = operand.condition();
-        return new Compiled(Primitive.BOOLEAN, row -> !condition.test(row));
+        Evaluator condition = operand.truthValue();
+        return new Compiled(Primitive.BOOLEAN, row -> condition.evaluate(row) instanceof Boolean value ? !value : null);
     }
 
     static Compiled searchedCase(List<Operand> branches) {
         List<Predicate<Object[]>> conditions =
                 Containers.ofPairs(branches, 0).stream().map(Operand::condition).toList();
-        return choice(branches, row -> indexOf(conditions, true, row));
+        return choice(branches, row -> firstTrue(conditions, row));
     }
 
     static Compiled simpleCase(List<Operand> operands) {
@@ -45,10 +57,10 @@ final class Conditionals {
         return new Compiled(type, row -> evaluators[selector.applyAsInt(row)].evaluate(row));
     }
 
-    /** Returns the index of the first condition with this outcome, or the number of conditions. */
-    private static int indexOf(List<Predicate<Object[]>> conditions, boolean outcome, Object[] row) {
+    /** Returns the index of the first true condition, or the number of conditions. */
+    private static int firstTrue(List<Predicate<Object[]>> conditions, Object[] row) {
         int index = 0;
-        while (index < conditions.size() && conditions.get(index).test(row) != outcome) {
+        while (index < conditions.size() && !conditions.get(index).test(row)) {
             index++;
         }
         return index;

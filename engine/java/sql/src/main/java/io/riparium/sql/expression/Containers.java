@@ -1,5 +1,6 @@
 package io.riparium.sql.expression;
 
+import io.riparium.sql.syntax.Expression;
 import io.riparium.sql.syntax.Name;
 import io.riparium.sql.syntax.Spelling;
 import io.riparium.sql.syntax.SqlException;
@@ -38,6 +39,17 @@ final class Containers {
                 IntStream.range(0, names.size()).mapToObj(i -> new Column(names.get(i), values.get(i).type()))
                         .toList();
         return list(new Struct(fields), values.stream().map(Operand::evaluator).toArray(Evaluator[]::new));
+    }
+
+    /** Returns the entries of a map, unless a key is written as NULL. */
+    static List<Operand> requireKeys(List<Operand> entries) {
+        for (Operand key : ofPairs(entries, 0)) {
+            Expression written = key.syntax() instanceof Expression.Cast cast ? cast.children().get(0) : key.syntax();
+            if (written instanceof Expression.Literal literal && literal.value() == null) {
+                throw new SqlException(key.syntax().position(), "The key of a map cannot be NULL. Remove the entry.");
+            }
+        }
+        return entries;
     }
 
     static Compiled map(List<Operand> entries) {

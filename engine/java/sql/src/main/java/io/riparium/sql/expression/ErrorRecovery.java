@@ -1,6 +1,7 @@
 package io.riparium.sql.expression;
 
 import io.riparium.sql.types.LimitExceededException;
+import io.riparium.sql.types.RefusalException;
 import java.util.function.Consumer;
 
 /**
@@ -20,7 +21,7 @@ public final class ErrorRecovery {
 
     /**
      * Returns the value, or null if the whole expression fails. Reports one error at most: a limit, or else
-     * the first.
+     * the first. Throws RefusalException.
      */
     public static Object evaluate(Evaluator evaluator, Object[] row, Consumer<RuntimeException> onError) {
         ErrorRecovery recovery = CURRENT.get();
@@ -31,6 +32,8 @@ public final class ErrorRecovery {
         Object value = null;
         try {
             value = evaluator.evaluate(row);
+        } catch (RefusalException error) {
+            throw error;
         } catch (RuntimeException error) {
             recovery.record(error);
         } finally {
@@ -50,7 +53,7 @@ public final class ErrorRecovery {
                 return part.evaluate(row);
             } catch (RuntimeException error) {
                 ErrorRecovery recovery = CURRENT.get();
-                if (!recovery.active || error instanceof LimitExceededException) {
+                if (!recovery.active || error instanceof LimitExceededException || error instanceof RefusalException) {
                     throw error;
                 }
 

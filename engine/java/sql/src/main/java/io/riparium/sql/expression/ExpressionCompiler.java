@@ -19,8 +19,11 @@ import io.riparium.sql.syntax.Name;
 import io.riparium.sql.syntax.Operator;
 import io.riparium.sql.syntax.Spelling;
 import io.riparium.sql.syntax.SqlException;
+import io.riparium.sql.syntax.SqlFormatter;
 import io.riparium.sql.types.Casts;
 import io.riparium.sql.types.Column;
+import io.riparium.sql.types.IntegerOverflowException;
+import io.riparium.sql.types.RefusalException;
 import io.riparium.sql.types.SqlType.ArrayOf;
 import io.riparium.sql.types.SqlType.Decimal;
 import io.riparium.sql.types.SqlType.MapOf;
@@ -145,11 +148,11 @@ public final class ExpressionCompiler {
         }
 
         Operator operator = ((Operation) expression).operator();
-        return operation(operator,
+        return operation(expression, operator,
                 operator == Operator.SUBSCRIPT ? operands : operands.stream().map(Operand::metered).toList());
     }
 
-    private static Compiled operation(Operator operator, List<Operand> operands) {
+    private Compiled operation(Expression expression, Operator operator, List<Operand> operands) {
         return switch (operator) {
             case AND, OR -> Conditionals.junction(operator, operands);
             case NOT -> Conditionals.not(operands.get(0));
@@ -161,13 +164,36 @@ public final class ExpressionCompiler {
             case BETWEEN -> Predicates.between(operands.get(0), operands.get(1), operands.get(2));
             case IN -> Predicates.in(operands.get(0), operands.subList(1, operands.size()));
             case LIKE -> LikePattern.compile(operands);
-            case NEGATE -> Arithmetic.negate(operands.get(0));
-            case ADD, SUBTRACT, MULTIPLY, DIVIDE, MODULO ->
-                Arithmetic.binary(operator, operands.get(0), operands.get(1));
+            case NEGATE, ADD, SUBTRACT, MULTIPLY, DIVIDE, MODULO -> arithmetic(expression, operator, operands);
             case CONCAT -> Arithmetic.concat(operands.get(0), operands.get(1));
             case SUBSCRIPT -> Containers.subscript(operands.get(0), operands.get(1));
             case ARRAY -> Containers.array(operands);
-            case MAP -> Containers.map(operands);
+            case MAP -> Containers.map(functionConfig.version3() ? operands : Containers.requireKeys(operands));
+        };
+    }
+
+    /** As in ksqlDB, a NULL number is an error in a lambda, and so makes the function's whole result NULL. */
+    private Compiled arithmetic(Expression expression, Operator operator, List<Operand> written) {
+        boolean failsOnNull = !frame.parameters().isEmpty() && !functionConfig.version3();
+        List<Operand> operands = failsOnNull ? written.stream().map(Operand::failingOnNullNumber).toList() : written;
+
+        Compiled result = operator == Operator.NEGATE ? Arithmetic.negate(operands.get(0))
+                : Arithmetic.binary(operator, operands.get(0), operands.get(1));
+        return new Compiled(result.type(), refusingOverflow(expression, result.evaluator()));
+    }
+
+    private Evaluator refusingOverflow(Expression expression, Evaluator evaluator) {
+        if (functionConfig.version3()) {
+            return evaluator;
+        }
+
+        return row -> {
+            try {
+                return evaluator.evaluate(row);
+            } catch (IntegerOverflowException error) {
+                throw new RefusalException(SqlFormatter.format(expression)
+                        + " overflows its integer type. Use a wider type, or leave such rows out with WHERE.");
+            }
         };
     }
 
@@ -178,7 +204,7 @@ public final class ExpressionCompiler {
         }
         Evaluator value = operand.evaluator();
         return new Compiled(cast.type(),
-                ErrorRecovery.nullOnError(row -> convert.apply(value.evaluate(row))));
+                ErrorRecovery.nullOnError(refusingOverflow(cast, row -> convert.apply(value.evaluate(row)))));
     }
 
     private Compiled call(Call call) {

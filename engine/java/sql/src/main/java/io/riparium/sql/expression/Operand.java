@@ -85,6 +85,22 @@ record Operand(Expression syntax, SqlType type, Evaluator evaluator) {
                 : new Operand(syntax, type, row -> RowBudget.current().read(evaluator.evaluate(row)));
     }
 
+    /** Keeps an operand that is not a number. */
+    Operand failingOnNullNumber() {
+        if (!Types.isNumeric(type)) {
+            return this;
+        }
+
+        return new Operand(syntax, type, row -> {
+            Object value = evaluator.evaluate(row);
+            if (value == null) {
+                throw new IllegalArgumentException(
+                        SqlFormatter.format(syntax) + " is NULL in a lambda. Guard it with CASE or IFNULL.");
+            }
+            return value;
+        });
+    }
+
     /** Converts to a type to which a cast exists. */
     Evaluator as(SqlType target) {
         return type.equals(target) ? evaluator : map(Casts.converter(type, target));
@@ -111,13 +127,19 @@ record Operand(Expression syntax, SqlType type, Evaluator evaluator) {
         return as(target);
     }
 
-    /** Logic has two values, so NULL counts as false. */
+    /** NULL counts as false. */
     Predicate<Object[]> condition() {
+        Evaluator truth = truthValue();
+        return row -> Boolean.TRUE.equals(truth.evaluate(row));
+    }
+
+    /** Returns an evaluator of true, false or NULL, or rejects the statement. */
+    Evaluator truthValue() {
         if (!Types.widens(type, Primitive.BOOLEAN)) {
             throw new SqlException(syntax.position(),
                     "A condition must be BOOLEAN, but this is " + type + ". Add a comparison.");
         }
-        return row -> Boolean.TRUE.equals(evaluator.evaluate(row));
+        return evaluator;
     }
 
     /** Returns an error that suggests how to get the wanted type. */

@@ -1,6 +1,7 @@
 package io.riparium.sql.format;
 
 import io.riparium.connect.converters.JsonSchemaConverter;
+import io.riparium.connect.converters.ProtobufConverter;
 import io.riparium.sql.types.Column;
 import io.riparium.sql.types.Decimals;
 import io.riparium.sql.types.SqlType;
@@ -169,10 +170,21 @@ final class ConnectSchemas {
                                 .toList();
                 yield new SqlType.Struct(keepsCase ? fields : FieldIndex.foldNames(fields));
             }
-            default -> scalarType(schema);
+            default -> inferredScalar(schema);
         };
         ancestors.remove(ancestors.size() - 1);
 
+        return type;
+    }
+
+    /** As a STRING, a number would be compared and sorted as text. */
+    private static SqlType inferredScalar(Schema schema) {
+        SqlType type = scalarType(schema);
+        boolean isDecimal = Decimal.LOGICAL_NAME.equals(schema.name()) || ProtobufConverter.DECIMAL_TEXT.equals(schema.name());
+        if (isDecimal && type == Primitive.STRING) {
+            throw new FormatException("The schema has a decimal without a usable precision and scale. "
+                    + "Declare the columns, with DECIMAL(precision, scale) for that field.");
+        }
         return type;
     }
 

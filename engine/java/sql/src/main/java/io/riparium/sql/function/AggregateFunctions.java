@@ -17,7 +17,7 @@ final class AggregateFunctions {
                 "Counts distinct values: exactly up to 1,024, and beyond that with a typical error of 1 %.",
                 DistinctCount::aggregate);
         functions.aggregate("SUM(value NUMBER) -> NUMBER",
-                "Adds the values. It is 0 without values, and NULL on overflow.",
+                "Adds the values. It is 0 without values. An overflow stops the query.",
                 NumericAggregates::sum);
         functions.aggregate("AVG(value DOUBLE) -> DOUBLE", "Returns the mean, or 0 without values.",
                 NumericAggregates::average);
@@ -32,8 +32,14 @@ final class AggregateFunctions {
                 "Returns the sample standard deviation, or 0 for fewer than two values.",
                 binding -> Moments.aggregate(binding, moments -> Math.sqrt(moments.variance())));
         functions.aggregate("STDDEV_SAMP(value DOUBLE) -> DOUBLE",
-                "Returns the sample variance, despite its name, to be compatible with ksqlDB.",
-                binding -> Moments.aggregate(binding, Moments::variance));
+                "Is refused, because ksqlDB returns the variance under this name. Use STDDEV_SAMPLE.",
+                binding -> {
+                    if (!binding.functionConfig().version3()) {
+                        throw new FunctionException("In ksqlDB, STDDEV_SAMP returns the variance. Use "
+                                + "STDDEV_SAMPLE, or POWER(STDDEV_SAMPLE(x), 2) for the variance.");
+                    }
+                    return Moments.aggregate(binding, Moments::variance);
+                });
         functions.aggregate("CORRELATION(x DOUBLE, y DOUBLE) -> DOUBLE",
                 "Returns the Pearson correlation coefficient, or NaN if x or y does not vary.",
                 binding -> Moments.aggregate(binding, Moments::correlation));

@@ -80,7 +80,7 @@ final class CollectionAggregates {
     }
 
     static List<Object> truncate(List<Object> entries, int maxEntries) {
-        return entries.subList(0, Limits.entriesThatFit(entries, maxEntries));
+        return entries.subList(0, Math.min(entries.size(), maxEntries));
     }
 
     static Object element(Object list, int index) {
@@ -98,9 +98,9 @@ final class CollectionAggregates {
         ((Map<?, ?>) other).forEach(
                 (key, count) -> counts.put(key, (Long) counts.getOrDefault(key, 0L) + sign * (Long) count));
         counts.values().removeIf(count -> (Long) count <= 0);
-        if (counts.size() > ((Map<?, ?>) state).size()) {
+        if (counts.size() > Limits.MAX_STATE_ENTRIES) {
             List<Object> keys = new ArrayList<>(counts.keySet());
-            keys.subList(Limits.entriesThatFit(keys, Limits.MAX_STATE_ENTRIES), keys.size())
+            keys.subList(Limits.MAX_STATE_ENTRIES, keys.size())
                     .forEach(counts::remove);
         }
         return counts;

@@ -2,6 +2,7 @@ package io.riparium.sql.function;
 
 import io.riparium.sql.types.Casts;
 import io.riparium.sql.types.Decimals;
+import io.riparium.sql.types.RefusalException;
 import io.riparium.sql.types.SqlType;
 import io.riparium.sql.types.SqlType.ArrayOf;
 import io.riparium.sql.types.SqlType.Decimal;
@@ -9,6 +10,7 @@ import io.riparium.sql.types.SqlType.Primitive;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.BinaryOperator;
+import java.util.function.UnaryOperator;
 
 /** Counts, sums and extremes. */
 final class NumericAggregates {
@@ -24,10 +26,7 @@ final class NumericAggregates {
                 .withRetraction((state, row) -> (Long) state - (Long) row);
     }
 
-    /**
-     * The state is wider than the result, so that a sum that has overflowed is right again when it is back in
-     * range.
-     */
+    /** The state is wider than the result, so that adding a row cannot fail. */
     static AggregateFunction sum(Binding binding) {
         SqlType type = binding.resultType();
         if (type == Primitive.DOUBLE) {
@@ -40,7 +39,18 @@ final class NumericAggregates {
                 (row, sequence) -> row[0] == null ? null : Decimals.valueOf(row[0]),
                 (first, second) -> ((BigDecimal) first).add((BigDecimal) second))
                 .withRetraction((state, row) -> ((BigDecimal) state).subtract((BigDecimal) row))
-                .withResult(type, Casts.converter(stateType, type));
+                .withResult(type, refusingOverflow(Casts.converter(stateType, type), type));
+    }
+
+    private static UnaryOperator<Object> refusingOverflow(UnaryOperator<Object> convert, SqlType type) {
+        return sum -> {
+            try {
+                return convert.apply(sum);
+            } catch (ArithmeticException error) {
+                throw new RefusalException("A SUM overflows its type, " + type
+                        + ". Create the query again, and CAST the argument to BIGINT or a wider DECIMAL.");
+            }
+        };
     }
 
     static AggregateFunction average(Binding binding) {

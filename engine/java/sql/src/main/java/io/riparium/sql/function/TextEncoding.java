@@ -35,11 +35,14 @@ enum TextEncoding {
         };
     }
 
-    /** Removes the notation around 0x0A and X'0A'. */
+    /** Removes the notation around 0x0A and X'0A'. After 0x, a leading zero is optional. */
     private static String hexDigits(String text) {
         if (text.length() > 2 && text.regionMatches(true, 0, "x'", 0, 2) && text.endsWith("'")) {
             return text.substring(2, text.length() - 1);
         }
-        return text.regionMatches(true, 0, "0x", 0, 2) ? text.substring(2) : text;
+        if (text.regionMatches(true, 0, "0x", 0, 2)) {
+            return "0".repeat(text.length() % 2) + text.substring(2);
+        }
+        return text;
     }
 }

@@ -183,7 +183,10 @@ final class QueryPlanner {
         }
 
         KeyWindow window = keyless ? null : input.key().window();
-        Step step = new Step.PartitionBy(input.step(), formulas, input.scope().width(), window != null);
+        boolean readsValue = key.stream().flatMap(Expression::walk).anyMatch(
+                part -> part instanceof ColumnRef column && input.scope().named(column.name()).stream()
+                        .anyMatch(field -> field.role() == Field.Role.VALUE));
+        Step step = new Step.PartitionBy(input.step(), formulas, readsValue, input.scope().width(), window != null);
         return new Relation(step, scope, RelationKey.of(key, window, null), false);
     }
 

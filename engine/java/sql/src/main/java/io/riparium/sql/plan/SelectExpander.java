@@ -134,9 +134,19 @@ final class SelectExpander {
                     : column.name();
         }
         if (expression instanceof FieldAccess access) {
-            return unusedName(access.field().value());
+            return fieldName(access.field().value(), underStar);
         }
         return generatedName();
+    }
+
+    /** As in ksqlDB, a selected field does not take the name of a source's column. */
+    private String fieldName(String field, boolean underStar) {
+        boolean avoidsColumns = !underStar && !scope.functionConfig().version3();
+        String name = field;
+        for (int i = 1; names.contains(name) || avoidsColumns && !scope.named(name).isEmpty(); i++) {
+            name = field + "_" + i;
+        }
+        return name;
     }
 
     private String generatedName() {

@@ -44,8 +44,12 @@ public sealed interface Step {
      */
     record Explode(Step input, List<Formula> lists, List<Formula> shared) implements Step {}
 
-    /** Replaces the key columns and appends their values to the row, which has the given width before. */
-    record PartitionBy(Step input, List<Formula> key, int width, boolean windowed) implements Step {}
+    /**
+     * Replaces the key columns and appends their values to the row, which has the given width before.
+     *
+     * @param readsValue whether the new key depends on the record's value, so that a null value has none
+     */
+    record PartitionBy(Step input, List<Formula> key, boolean readsValue, int width, boolean windowed) implements Step {}
 
     /** How two inputs are joined. */
     enum JoinKind { STREAM_TABLE, STREAM_STREAM, TABLE_TABLE, FOREIGN_KEY }

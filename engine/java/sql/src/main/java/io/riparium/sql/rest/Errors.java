@@ -6,6 +6,7 @@ import io.riparium.sql.runtime.common.Json;
 import io.riparium.sql.runtime.common.ServerException;
 import io.riparium.sql.syntax.SqlException;
 import io.riparium.sql.syntax.StatementText;
+import io.riparium.sql.types.RefusalException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.RetriableException;
@@ -54,7 +55,8 @@ final class Errors {
         }
 
         boolean rejected = error instanceof SqlException || error instanceof IllegalArgumentException
-                || error instanceof ApiException || error instanceof ConfigException;
+                || error instanceof ApiException || error instanceof ConfigException
+                || RefusalException.isCauseOf(error);
         return rejected ? ServerException.BAD_STATEMENT : ServerException.INTERNAL;
     }
 }

@@ -239,7 +239,7 @@ final class AggregateBuilder {
             BuildContext.serializeWithin(contribution, context.maxValueSize / 2);
             return contribution;
         } catch (RowTooLargeException e) {
-            rows.drop(DropReason.UNWRITABLE_ROW, null, e::getMessage);
+            rows.refuse(null, e.getMessage());
             return null;
         }
     }

@@ -54,6 +54,8 @@ final class BuildContext {
         this.serdes = serdes;
         this.diagnostics = diagnostics;
         this.durable = durable;
+        diagnostics.skipsUnwritableRows = "false".equalsIgnoreCase(
+                String.valueOf(config.originals().get(QueryDiagnostics.FAIL_ON_PRODUCTION_ERROR)));
         windowRetentionMs = WindowExpirer.retentionMs(plan);
         builder = new StreamsBuilder(new TopologyConfig(config));
         cached = number(config, 0, StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG,

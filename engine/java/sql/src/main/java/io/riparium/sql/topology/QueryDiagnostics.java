@@ -1,6 +1,7 @@
 package io.riparium.sql.topology;
 
 import io.riparium.sql.topology.ProcessingError.Type;
+import io.riparium.sql.types.RefusalException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /** What one query has read, written and dropped on this server. Any thread. */
 public final class QueryDiagnostics {
+    /** The property that decides whether a row that cannot be written stops the query, or is skipped. */
+    public static final String FAIL_ON_PRODUCTION_ERROR = "ksql.fail.on.production.error";
     /** The Kafka Streams property through which the exception handlers get this object. */
     static final String PROPERTY = "riparium.sql.diagnostics";
 
@@ -38,6 +41,8 @@ public final class QueryDiagnostics {
     final LongAdder read = new LongAdder();
     final LongAdder written = new LongAdder();
     final Map<ClockId, TaskClock> clocks = new ConcurrentHashMap<>();
+
+    volatile boolean skipsUnwritableRows;
 
     private final String queryId;
     private final Consumer<Supplier<ProcessingError>> processingLog;
@@ -125,10 +130,21 @@ public final class QueryDiagnostics {
                 inKey ? record.key() : record.value(), record.topic(), inKey));
     }
 
-    /** Counts and logs a row that is too large, or that its topic refuses. */
     void refuse(String message, Throwable error) {
+        refuse(ProcessingError.of(Type.PRODUCTION, message, error, null), message);
+    }
+
+    /**
+     * Counts and logs a row that is too large, or that its topic refuses. Throws RefusalException unless the
+     * query skips such rows.
+     */
+    void refuse(ProcessingError entry, String message) {
         drop(DropReason.UNWRITABLE_ROW, () -> message);
-        log(() -> ProcessingError.of(Type.PRODUCTION, message, error, null));
+        log(() -> entry);
+        if (!skipsUnwritableRows) {
+            throw new RefusalException(Examples.shorten(message, MAX_EXAMPLE_LENGTH) + " To skip such rows, set "
+                    + FAIL_ON_PRODUCTION_ERROR + " to false.");
+        }
     }
 
     /** Counts a row. The example is built and logged at most once in an interval. */

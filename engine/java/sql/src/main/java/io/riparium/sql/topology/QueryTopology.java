@@ -99,7 +99,7 @@ public final class QueryTopology {
                 .to(plan.sink().topic().name(), produced);
     }
 
-    /** RecordErrorHandler counts and skips a row for which this throws. */
+    /** RecordErrorHandler reports a row for which this throws. */
     private Record<byte[], byte[]> serialize(Record<Row, Row> record, SourceCodec codec, SinkRules rules,
             RowEvaluator rows) {
         long time;

@@ -9,8 +9,8 @@ import org.apache.kafka.streams.errors.ProcessingExceptionHandler;
 import org.apache.kafka.streams.processor.api.Record;
 
 /**
- * Skips a record that cannot be read or processed. A failure of Kafka, a store or the schema registry fails
- * the query.
+ * Skips a record that cannot be read, and reports a row that cannot be written. A failure of Kafka, a store
+ * or the schema registry fails the query.
  */
 public final class RecordErrorHandler implements DeserializationExceptionHandler, ProcessingExceptionHandler {
     private QueryDiagnostics diagnostics;

@@ -52,11 +52,14 @@ final class RowEvaluator {
     }
 
     void dropUnserializable(String topic, boolean inKey, Row row, FormatException error) {
-        diagnostics.drop(DropReason.UNWRITABLE_ROW, () -> position.get() + Examples.message(error));
-        diagnostics.log(
-                () -> new ProcessingError(Type.SERIALIZATION, position.get() + Examples.message(error), error,
-                        row, topic,
-                        inKey));
+        String message = position.get() + Examples.message(error);
+        diagnostics.refuse(new ProcessingError(Type.SERIALIZATION, message, error, row, topic, inKey), message);
+    }
+
+    /** Throws RefusalException unless the query skips unwritable rows. */
+    void refuse(Row row, String cause) {
+        String message = position.get() + cause;
+        diagnostics.refuse(ProcessingError.of(Type.RECORD_PROCESSING, message, null, row), message);
     }
 
     void dropNullValue(Row key) {
@@ -119,7 +122,7 @@ final class RowEvaluator {
                 shared);
         if (!RowBudget.current().fitsTogether(count,
                 index -> SILENT.project(selected, exploded.apply(index)))) {
-            drop(DropReason.UNWRITABLE_ROW, row, () -> "The record was skipped, because its " + count
+            refuse(row, "The record's " + count
                     + " rows are too much work. Select fewer large columns beside the table function.");
             return;
         }

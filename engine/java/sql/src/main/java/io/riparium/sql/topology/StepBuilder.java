@@ -63,7 +63,7 @@ final class StepBuilder {
                         task.rows().drop(DropReason.NULL_KEY, record.value(),
                                 () -> "A record of a table must have a key.");
                     } else if (record.value() == null) {
-                        task.forward(limitHeaders(record), null);
+                        task.forward(limitHeaders(record, task.rows()), null);
                     } else {
                         RecordMetadata at = task.metadata();
                         Object[] row =
@@ -72,7 +72,7 @@ final class StepBuilder {
                         for (int index : unused) {
                             row[index] = null;
                         }
-                        task.forward(limitHeaders(record), new Row(row));
+                        task.forward(limitHeaders(record, task.rows()), new Row(row));
                     }
                 });
     }
@@ -81,10 +81,19 @@ final class StepBuilder {
      * Headers travel with a row. Internal records leave them only the room that the largest key and value do
      * not need.
      */
-    private FixedKeyRecord<Row, Row> limitHeaders(FixedKeyRecord<Row, Row> record) {
-        boolean fit = !hasInternalTopics
-                || SourceCodec.size(null, null, record.headers()) <= context.maxRecordSize / 16;
-        return fit ? record : record.withHeaders(new RecordHeaders());
+    private FixedKeyRecord<Row, Row> limitHeaders(FixedKeyRecord<Row, Row> record, RowEvaluator rows) {
+        long size = hasInternalTopics ? SourceCodec.size(null, null, record.headers()) : 0;
+        int limit = context.maxRecordSize / 16;
+        if (size <= limit) {
+            return record;
+        }
+
+        boolean copiesHeaders = plan.sink() != null && !(plan.root() instanceof Step.Aggregate);
+        if (copiesHeaders && !context.diagnostics.skipsUnwritableRows) {
+            rows.refuse(null, "The headers take " + size + " bytes, and a join or a table passes on only " + limit
+                    + ". Increase max.request.size and topic.max.message.bytes.");
+        }
+        return record.withHeaders(new RecordHeaders());
     }
 
     /** A negative result makes Kafka Streams skip the record. */
@@ -128,6 +137,9 @@ final class StepBuilder {
 
         return context.map(input, "partition-by", (record, rows) -> {
             Row row = record.value();
+            if (row == null && step.readsValue()) {
+                return record.withKey(null);
+            }
             if (row == null) {
                 row = new Row(new Object[step.width()]);
                 Rows.copy(record.key(), row.values(), 0, keyCount);

@@ -8,7 +8,7 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.streams.errors.DefaultProductionExceptionHandler;
 import org.apache.kafka.streams.errors.ErrorHandlerContext;
 
-/** Skips a record that cannot be serialized, or that the broker refuses because of its content. */
+/** Reports a record that cannot be serialized, or that the broker refuses because of its content. */
 public final class WriteErrorHandler extends DefaultProductionExceptionHandler {
     private QueryDiagnostics diagnostics;
 

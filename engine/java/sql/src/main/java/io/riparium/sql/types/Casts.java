@@ -91,17 +91,25 @@ public final class Casts {
         if (to == Primitive.DOUBLE) {
             return value -> ((Number) value).doubleValue();
         }
-        return to == Primitive.BIGINT ? Casts::truncate : value -> Math.toIntExact(truncate(value));
+        return to == Primitive.BIGINT ? Casts::truncate : value -> narrow(truncate(value));
     }
 
     private static long truncate(Object number) {
-        if (number instanceof BigDecimal decimal) {
-            return decimal.toBigInteger().longValueExact();
+        if (number instanceof Double real && real.isNaN()) {
+            throw new ArithmeticException("NaN is not an integer.");
         }
-        if (number instanceof Double real && !(real >= -0x1p63 && real < 0x1p63)) {
-            throw new ArithmeticException(real + " is out of the range of integers.");
+        if (number instanceof BigDecimal decimal && decimal.toBigInteger().bitLength() >= Long.SIZE
+                || number instanceof Double real && (real < -0x1p63 || real >= 0x1p63)) {
+            throw new IntegerOverflowException();
         }
         return ((Number) number).longValue();
+    }
+
+    private static int narrow(long number) {
+        if (number != (int) number) {
+            throw new IntegerOverflowException();
+        }
+        return (int) number;
     }
 
     private static UnaryOperator<Object> temporal(SqlType from, SqlType to) {

@@ -3,6 +3,7 @@ package io.riparium.sql.runtime.config;
 import io.riparium.sql.function.FunctionConfig;
 import io.riparium.sql.runtime.common.ServerException;
 import io.riparium.sql.syntax.Spelling;
+import io.riparium.sql.topology.QueryDiagnostics;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -41,13 +42,12 @@ public final class PropertyPolicy {
     private static final Set<String> STATEMENT_PROPERTIES =
             Set.of("ksql.output.topic.name.prefix", ServerConfig.TABLE_SCANS,
                     "ksql.persistence.default.format.key", "ksql.persistence.default.format.value",
-                    WRAP_SINGLE_VALUES, FunctionConfig.COLLECT_LIST_LIMIT, FunctionConfig.COLLECT_SET_LIMIT);
+                    QueryDiagnostics.FAIL_ON_PRODUCTION_ERROR, WRAP_SINGLE_VALUES, FunctionConfig.COLLECT_LIST_LIMIT, FunctionConfig.COLLECT_SET_LIMIT);
     /**
      * The switches of ksqlDB that would change a result, each with the only value that the server implements.
      */
     private static final Map<String, Boolean> FIXED = Map.ofEntries(
             Map.entry("ksql.fail.on.deserialization.error", false),
-            Map.entry("ksql.fail.on.production.error", false),
             Map.entry("ksql.timestamp.throw.on.invalid", false),
             Map.entry("ksql.functions.substring.legacy.args", false),
             Map.entry("ksql.cast.strings.preserve.nulls", true),
@@ -115,7 +115,7 @@ public final class PropertyPolicy {
             throw new ConfigException(name + " supports only the value " + FIXED.get(name) + ". Remove it.");
         }
 
-        if (name.equals(ServerConfig.TABLE_SCANS) || (name.equals(WRAP_SINGLE_VALUES) && !value.isEmpty())) {
+        if (name.equals(ServerConfig.TABLE_SCANS) || name.equals(QueryDiagnostics.FAIL_ON_PRODUCTION_ERROR) || (name.equals(WRAP_SINGLE_VALUES) && !value.isEmpty())) {
             ConfigDef.CaseInsensitiveValidString.in("true", "false").ensureValid(name, value);
         }
         if (name.equals(FunctionConfig.COLLECT_LIST_LIMIT) || name.equals(FunctionConfig.COLLECT_SET_LIMIT)) {

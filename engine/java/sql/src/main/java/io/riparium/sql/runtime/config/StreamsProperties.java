@@ -1,5 +1,6 @@
 package io.riparium.sql.runtime.config;
 
+import io.riparium.sql.topology.QueryDiagnostics;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -57,6 +58,8 @@ public record StreamsProperties(ServerConfig config, String serverId, HostInfo a
     private Map<String, Object> common(String applicationId, Map<String, String> overrides) {
         Map<String, Object> properties = config.kafkaProperties(applicationId + "-" + serverId, overrides);
         properties.put(StreamsConfig.APPLICATION_ID_CONFIG, applicationId);
+        properties.put(QueryDiagnostics.FAIL_ON_PRODUCTION_ERROR,
+                config.with(overrides).getOrDefault(QueryDiagnostics.FAIL_ON_PRODUCTION_ERROR, "true"));
         properties.put(ServerConfig.ROCKSDB_BYTES, config.number(ServerConfig.ROCKSDB_BYTES));
         properties.putIfAbsent(StreamsConfig.ROCKSDB_CONFIG_SETTER_CLASS_CONFIG, SharedRocksDbMemory.class);
         properties.putIfAbsent(StreamsConfig.REPLICATION_FACTOR_CONFIG, replicas);

@@ -5,6 +5,7 @@ import io.riparium.sql.runtime.command.QueryDefinition;
 import io.riparium.sql.runtime.common.ServerException;
 import io.riparium.sql.runtime.common.Threads;
 import io.riparium.sql.topology.QueryTopology;
+import io.riparium.sql.types.RefusalException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,11 @@ import org.apache.kafka.streams.KafkaStreams;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs one persistent query, and restarts it with exponential back-off. No method blocks. */
+/**
+ * Runs one persistent query, and restarts it with exponential back-off. A query that has refused a record
+ * waits to be replaced or resumed: each retry would add the uncommitted rows before that record to its state
+ * and its output again. No method blocks.
+ */
 final class QuerySupervisor implements RunningQuery {
     private static final Logger LOG = LoggerFactory.getLogger(QuerySupervisor.class);
     private static final long MAX_BACKOFF_SECONDS = 30;
@@ -39,6 +44,7 @@ final class QuerySupervisor implements RunningQuery {
     private volatile QueryDefinition definition;
     private volatile Failure failure;
     private volatile long backoffSeconds;
+    private volatile boolean refused;
 
     QuerySupervisor(QueryContext context, QueryDefinition first) {
         this.context = context;
@@ -49,9 +55,11 @@ final class QuerySupervisor implements RunningQuery {
 
     /** Starts the query, replaces its plan, or pauses or resumes it. */
     void update(QueryDefinition next, boolean pause, boolean inCrashLoop) {
+        boolean retries = refused && application.isPaused() && !pause;
         application.setPaused(pause);
-        if (definition != next) {
+        if (definition != next || retries) {
             definition = next;
+            refused = false;
             if (inCrashLoop) {
                 failure = new Failure(System.currentTimeMillis(),
                         "The server has crashed repeatedly, so its queries start after "
@@ -120,7 +128,7 @@ final class QuerySupervisor implements RunningQuery {
                     config -> QueryTopology.persistent(query.plan(), context.serdes(),
                             application.diagnostics(), config,
                             context.sinkConfig(query.plan())),
-                    error -> restart(run, ServerException.describe(error)));
+                    error -> onFailure(run, error));
             streams.setStateListener((state, previous) -> onStateChange(run, state));
             streams.start();
 
@@ -163,6 +171,21 @@ final class QuerySupervisor implements RunningQuery {
             schedule(run, RECOVERY_SECONDS, () -> {
                 failure = null;
                 backoffSeconds = 0;
+            });
+        }
+    }
+
+    private void onFailure(long run, Throwable error) {
+        String message = ServerException.describe(error);
+        if (!RefusalException.isCauseOf(error)) {
+            restart(run, message);
+        } else if (generation.compareAndSet(run, run + 1)) {
+            refused = true;
+            failure = new Failure(System.currentTimeMillis(), "The query has stopped. " + message);
+            LOG.error("The query {} has stopped. {}", definition.id(), message);
+            schedule(run + 1, 0, () -> {
+                application.stop();
+                offsets.saveFinal();
             });
         }
     }
