@@ -1,5 +1,6 @@
 package io.riparium.sql.topology;
 
+import io.riparium.sql.plan.Planner;
 import io.riparium.sql.plan.QueryPlan;
 import io.riparium.sql.plan.Step;
 import java.io.IOException;
@@ -55,9 +56,10 @@ final class QueryDriver implements AutoCloseable, TableReader.StoreProvider {
         properties.putAll(diagnostics.streamsConfig());
 
         StreamsConfig config = new StreamsConfig(properties);
+        SourceTopics topics = new FakeSourceTopics(1);
         topology = output == null
-                ? QueryTopology.persistent(plan, SqlDriver.SERDES, diagnostics, config, sinkConfig)
-                : QueryTopology.push(plan, SqlDriver.SERDES, diagnostics, config, output);
+                ? QueryTopology.persistent(plan, SqlDriver.SERDES, diagnostics, config, topics, Planner.VERSION, sinkConfig)
+                : QueryTopology.push(plan, SqlDriver.SERDES, diagnostics, config, topics, output);
         driver = new TopologyTestDriver(topology, properties);
     }
 

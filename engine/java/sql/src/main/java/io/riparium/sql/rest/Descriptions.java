@@ -8,6 +8,7 @@ import io.riparium.sql.catalog.Source;
 import io.riparium.sql.function.FunctionInfo;
 import io.riparium.sql.function.FunctionRegistry;
 import io.riparium.sql.plan.ClusterFacts;
+import io.riparium.sql.plan.Planner;
 import io.riparium.sql.plan.PullPlan;
 import io.riparium.sql.plan.QueryPlan;
 import io.riparium.sql.runtime.SqlEngine;
@@ -74,7 +75,7 @@ record Descriptions(SqlEngine engine) {
     ObjectNode query(RunningQuery query) {
         QueryDefinition definition = query.definition();
         ObjectNode json = plan(definition.statement(), definition.plan(),
-                engine.context().describeTopology(definition.plan(), definition.properties(),
+                engine.context().describeTopology(definition.plan(), definition.properties(), definition.stateVersion(),
                         !query.isPersistent()));
         json.setAll(Entities.query(query));
 
@@ -109,7 +110,7 @@ record Descriptions(SqlEngine engine) {
         }
 
         boolean push = parsed.statement() instanceof Query;
-        return plan(parsed.text(), plan, engine.context().describeTopology(plan, properties, push));
+        return plan(parsed.text(), plan, engine.context().describeTopology(plan, properties, Planner.VERSION, push));
     }
 
     private static ObjectNode plan(String statement, QueryPlan plan, String topology) {

@@ -106,7 +106,7 @@ final class CommandWriter {
         if (sink != null) {
             // These throw for a deleted source topic, and for properties that contradict each other.
             started.sourceTopics().forEach(context.cluster().topics()::partitions);
-            context.describeTopology(started.plan(), started.properties(), false);
+            context.describeTopology(started.plan(), started.properties(), started.stateVersion(), false);
         }
 
         CatalogChange change = transition.change();

@@ -90,11 +90,15 @@ final class AggregateBuilder {
 
     private KStream<Row, Input> group(KStream<Row, Row> input) {
         if (!step.repartition()) {
-            return context.process(input, GROUP, (record, task) -> {
+            KStream<Row, Row> arguments = context.process(input, "group-arguments", (record, task) -> {
                 if (groupOf(record.key(), record.value(), task.rows()) != null) {
-                    offer(record, aggregates.arguments(record.value(), task.rows()), task);
+                    task.forward(record, aggregates.arguments(record.value(), task.rows()));
                 }
             });
+
+            boolean placedByJoin = step.chain().stream().anyMatch(Step.Join.class::isInstance);
+            return context.process(placedByJoin ? arguments : context.placement.ofSource(arguments, GROUP), GROUP,
+                    (record, task) -> offer(record, record.value(), task));
         }
 
         KStream<Row, Row> keyed = context.map(input, "group-key", (record, rows) -> {

@@ -45,12 +45,13 @@ final class BuildContext {
     final int maxValueSize;
     /** The serde of values in stores and internal topics. */
     final Serde<Row> values;
+    final Placement placement;
 
     private final boolean cached;
     private final long windowRetentionMs;
 
     BuildContext(QueryPlan plan, SerdeFactory serdes, QueryDiagnostics diagnostics, StreamsConfig config,
-            boolean durable) {
+            SourceTopics topics, int stateVersion, boolean durable) {
         this.serdes = serdes;
         this.diagnostics = diagnostics;
         this.durable = durable;
@@ -67,6 +68,7 @@ final class BuildContext {
         maxRecordSize = recordLimit(maxRequestSize, number(config, DEFAULT_MAX_SIZE, MAX_INTERNAL_SIZE));
         maxValueSize = maxRecordSize - maxRecordSize / 8;
         values = bounded(maxValueSize);
+        placement = new Placement(this, plan, topics, stateVersion);
     }
 
     static int recordLimit(int maxRequestSize, long maxMessageBytes) {

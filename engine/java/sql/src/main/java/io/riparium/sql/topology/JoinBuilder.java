@@ -1,8 +1,6 @@
 package io.riparium.sql.topology;
 
 import io.riparium.sql.catalog.KeyWindow;
-import io.riparium.sql.catalog.Source;
-import io.riparium.sql.format.InternalSerde;
 import io.riparium.sql.plan.Step;
 import io.riparium.sql.syntax.Query.JoinType;
 import io.riparium.sql.types.Row;
@@ -19,7 +17,6 @@ import org.apache.kafka.streams.kstream.Named;
 import org.apache.kafka.streams.kstream.StreamJoined;
 import org.apache.kafka.streams.kstream.TableJoined;
 import org.apache.kafka.streams.kstream.ValueJoiner;
-import org.apache.kafka.streams.processor.StreamPartitioner;
 import org.apache.kafka.streams.processor.api.FixedKeyRecord;
 
 /**
@@ -67,11 +64,10 @@ final class JoinBuilder {
         if (join.kind() == Step.JoinKind.STREAM_TABLE && match.right() == null) {
             task.rows().drop(DropReason.NO_JOIN_MATCH, null, () -> "At "
                     + Instant.ofEpochMilli(record.timestamp())
-                    + " this partition of the table had no row with " + join.right().key() + " = "
+                    + " the table had no row with " + join.right().key() + " = "
                     + Examples.content(record.key() == null ? null : record.key().get(0))
                     + ". Check that the table's row is "
-                    + "older, that the key formats are right and that both producers use the murmur2 "
-                    + "partitioner.");
+                    + "older, and that the key formats are right.");
             if (join.type() == JoinType.INNER) {
                 return;
             }
@@ -109,18 +105,7 @@ final class JoinBuilder {
     }
 
     private KStream<Row, Row> copartition(KStream<Row, Row> input, Step.JoinInput side) {
-        if (!side.repartition()) {
-            return input;
-        }
-        return input.repartition(
-                context.repartitioned(name(side), window).withStreamPartitioner(partitioner(side)));
-    }
-
-    private <V> StreamPartitioner<Row, V> partitioner(Step.JoinInput side) {
-        Source like = side.partitionedLike();
-        KeyCodec keys = like == null ? new KeyCodec(InternalSerde.ROW, window)
-                : new SourceCodec(like, context.serdes).keys;
-        return keys.partitioner();
+        return context.placement.ofJoinInput(input, name(side), join, side);
     }
 
     private KStream<Row, Match> joinStreams(KStream<Row, Row> leftInput, KStream<Row, Row> rightInput) {
@@ -201,7 +186,7 @@ final class JoinBuilder {
         // result.
         Function<Row, Row> foreignKey = row -> new Row(row.get(join.left().width()));
         TableJoined<Row, Row> joined =
-                TableJoined.<Row, Row>with(partitioner(join.left()), partitioner(join.right()))
+                TableJoined.<Row, Row>with(context.placement.partitioner(join, join.left()), context.placement.partitioner(join, join.right()))
                         .withName(name);
         return join.type() == JoinType.INNER
                 ? left.join(right, foreignKey, MATCH, joined)

@@ -11,7 +11,6 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.Serializer;
-import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.processor.StreamPartitioner;
 
 /**
@@ -90,19 +89,25 @@ final class KeyCodec {
         if (key == null) {
             return Optional.empty();
         }
-        byte[] columns = suffixLength == 0 ? key : Arrays.copyOf(key, key.length - suffixLength);
-        return Optional.of(Set.of(Utils.toPositive(Utils.murmur2(columns)) % partitions));
+        return Optional.of(Set.of(Partitioner.MURMUR2.partition(withoutWindow(key), partitions)));
+    }
+
+    /** Returns the bytes that decide the key's partition, or null if no record can have this key. */
+    byte[] hashed(String topic, Row key) {
+        try {
+            byte[] bytes = write(topic, key);
+            return bytes == null ? null : withoutWindow(bytes);
+        } catch (FormatException e) {
+            return null;
+        }
+    }
+
+    private byte[] withoutWindow(byte[] key) {
+        return suffixLength == 0 ? key : Arrays.copyOf(key, key.length - suffixLength);
     }
 
     /** Returns a partitioner that places keys as if they were written with this codec. */
     <V> StreamPartitioner<Row, V> partitioner() {
-        return (topic, key, value, partitions) -> {
-            try {
-                return partition(write(topic, key), partitions);
-            } catch (FormatException e) {
-                // No row of the source can have this key, so any partition will do.
-                return Optional.empty();
-            }
-        };
+        return (topic, key, value, partitions) -> partition(write(topic, key), partitions);
     }
 }

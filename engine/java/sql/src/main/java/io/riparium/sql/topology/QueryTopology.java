@@ -3,6 +3,7 @@ package io.riparium.sql.topology;
 import io.riparium.sql.format.FormatException;
 import io.riparium.sql.format.SerdeFactory;
 import io.riparium.sql.plan.Formula;
+import io.riparium.sql.plan.Planner;
 import io.riparium.sql.plan.QueryPlan;
 import io.riparium.sql.plan.Step;
 import io.riparium.sql.types.Row;
@@ -31,12 +32,15 @@ public final class QueryTopology {
         this.context = context;
     }
 
-    /** The last argument is the configuration of the sink's topic, as far as it is known. */
+    /**
+     * The state version is the plan version with which the query first ran. The last argument is the
+     * configuration of the sink's topic, as far as it is known.
+     */
     public static Topology persistent(QueryPlan plan, SerdeFactory serdes, QueryDiagnostics diagnostics,
-            StreamsConfig config,
+            StreamsConfig config, SourceTopics topics, int stateVersion,
             Map<String, String> sinkConfig) {
         QueryTopology query =
-                new QueryTopology(plan, new BuildContext(plan, serdes, diagnostics, config, true));
+                new QueryTopology(plan, new BuildContext(plan, serdes, diagnostics, config, topics, stateVersion, true));
         if (plan.sink() == null) {
             query.results().foreach((key, row) -> diagnostics.written.increment(), Named.as("count"));
         } else {
@@ -47,10 +51,10 @@ public final class QueryTopology {
 
     /** The output is called on the stream threads, and may block them. The caller applies LIMIT. */
     public static Topology push(QueryPlan plan, SerdeFactory serdes, QueryDiagnostics diagnostics,
-            StreamsConfig config,
+            StreamsConfig config, SourceTopics topics,
             Consumer<ResultRow> output) {
         QueryTopology query =
-                new QueryTopology(plan, new BuildContext(plan, serdes, diagnostics, config, false));
+                new QueryTopology(plan, new BuildContext(plan, serdes, diagnostics, config, topics, Planner.VERSION, false));
         query.context.process(query.results(), "push", (record, task) -> {
             if (record.value() == null && !plan.table()) {
                 task.rows().dropNullValue(record.key());

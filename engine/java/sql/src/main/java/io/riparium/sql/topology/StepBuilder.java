@@ -29,7 +29,7 @@ final class StepBuilder {
 
     KStream<Row, Row> build(Step step) {
         if (step instanceof Step.Scan scan) {
-            return scan(scan);
+            return storesOnlyTable() ? context.placement.ofSource(scan(scan), "source") : scan(scan);
         }
 
         KStream<Row, Row> input = build(step.input());
@@ -44,6 +44,12 @@ final class StepBuilder {
         }
 
         return new AggregateBuilder(context, (Step.Aggregate) step).build(input);
+    }
+
+    /** A join places its own inputs, and a push query without clauses only passes the changes on. */
+    private boolean storesOnlyTable() {
+        return plan.sources().size() == 1 && plan.sources().get(0).table()
+                && (context.durable || !(plan.root() instanceof Step.Scan));
     }
 
     private KStream<Row, Row> scan(Step.Scan scan) {

@@ -65,6 +65,10 @@ final class ValueProcessor<I, O> extends ContextualFixedKeyProcessor<Row, I, O> 
         return rows;
     }
 
+    int partition() {
+        return context().taskId().partition();
+    }
+
     RecordMetadata metadata() {
         return context().recordMetadata().orElseThrow();
     }

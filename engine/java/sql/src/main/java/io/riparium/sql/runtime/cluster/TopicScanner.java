@@ -38,6 +38,10 @@ public final class TopicScanner implements AutoCloseable {
         consumer.assign(partitions);
     }
 
+    public void seek(Map<TopicPartition, Long> offsets) {
+        offsets.forEach(consumer::seek);
+    }
+
     /** Moves to this many offsets before the end of each partition. */
     public void seekBeforeEnd(long count) {
         consumer.endOffsets(partitions)

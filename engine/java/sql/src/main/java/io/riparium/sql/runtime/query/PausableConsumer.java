@@ -23,23 +23,25 @@ import org.apache.kafka.streams.processor.internals.DefaultKafkaClientSupplier;
 final class PausableConsumer extends BoundedConsumer {
     private final BooleanSupplier queryPaused;
     private final TopicIdTracker topicIds;
+    private final Runnable onFetch;
     /**
      * The partitions to resume after the present poll. Kafka Streams has its own reasons to pause the others.
      */
     private final Set<TopicPartition> withheld = new HashSet<>();
 
     private PausableConsumer(Map<String, Object> config, BooleanSupplier queryPaused,
-            Map<String, Uuid> sourceIds) {
+            Map<String, Uuid> sourceIds, Runnable onFetch) {
         super(config);
+        this.onFetch = onFetch;
         this.queryPaused = queryPaused;
         topicIds = new TopicIdTracker(this, sourceIds);
     }
 
-    static KafkaClientSupplier supplier(BooleanSupplier queryPaused, Map<String, Uuid> sourceIds) {
+    static KafkaClientSupplier supplier(BooleanSupplier queryPaused, Map<String, Uuid> sourceIds, Runnable onFetch) {
         return new DefaultKafkaClientSupplier() {
             @Override
             public KafkaConsumer<byte[], byte[]> getConsumer(Map<String, Object> config) {
-                return new PausableConsumer(config, queryPaused, sourceIds);
+                return new PausableConsumer(config, queryPaused, sourceIds, onFetch);
             }
         };
     }
@@ -49,6 +51,9 @@ final class PausableConsumer extends BoundedConsumer {
         ConsumerRecords<byte[], byte[]> records =
                 queryPaused.getAsBoolean() ? pollPaused(timeout) : super.poll(timeout);
         Topics.requireNotRecreated(topicIds);
+        if (!records.isEmpty()) {
+            onFetch.run();
+        }
         if (!queryPaused.getAsBoolean()) {
             return records;
         }

@@ -20,10 +20,11 @@ record PushQuery(QueryDefinition definition, StreamsApplication application) imp
             output.open();
             if (!output.isDone()) {
                 context.cluster().groups().initialize(application.id(), definition.startOffsets());
+                LiveSourceTopics topics = LiveSourceTopics.inMemory(context.cluster());
                 application
-                        .create(context.streams().push(application.id(), definition.properties()), Map.of(),
+                        .create(context.streams().push(application.id(), definition.properties()), Map.of(), topics,
                                 config -> QueryTopology.push(definition.plan(), context.serdes(),
-                                        application.diagnostics(), config,
+                                        application.diagnostics(), config, topics,
                                         callback),
                                 output::fail)
                         .start();

@@ -34,15 +34,16 @@ public record QueryContext(KafkaCluster cluster, SerdeFactory serdes, StreamsPro
     }
 
     /** Builds a topology without running it. */
-    public String describeTopology(QueryPlan plan, Map<String, String> properties, boolean push) {
+    public String describeTopology(QueryPlan plan, Map<String, String> properties, int stateVersion, boolean push) {
         String id = "explain";
         QueryDiagnostics diagnostics = new QueryDiagnostics(id);
+        LiveSourceTopics topics = LiveSourceTopics.inMemory(cluster);
         Topology topology = push
                 ? QueryTopology.push(plan, serdes, diagnostics,
-                        new StreamsConfig(streams.push(id, properties)), row -> {})
+                        new StreamsConfig(streams.push(id, properties)), topics, row -> {})
                 : QueryTopology.persistent(plan, serdes, diagnostics,
                         new StreamsConfig(streams.persistent(id, properties)),
-                        Map.of());
+                        topics, stateVersion, Map.of());
         return topology.describe().toString();
     }
 

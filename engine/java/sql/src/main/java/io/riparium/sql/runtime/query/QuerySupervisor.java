@@ -123,10 +123,12 @@ final class QuerySupervisor implements RunningQuery {
             WindowChangelogs changelogs =
                     new WindowChangelogs(context.cluster(), application.id(), query.plan());
 
+            LiveSourceTopics topics = LiveSourceTopics.durable(context.cluster(), application.id(), context.streams().replicas());
+
             KafkaStreams streams = application.create(
-                    context.streams().persistent(application.id(), query.properties()), ids,
+                    context.streams().persistent(application.id(), query.properties()), ids, topics,
                     config -> QueryTopology.persistent(query.plan(), context.serdes(),
-                            application.diagnostics(), config,
+                            application.diagnostics(), config, topics, query.stateVersion(),
                             context.sinkConfig(query.plan())),
                     error -> onFailure(run, error));
             streams.setStateListener((state, previous) -> onStateChange(run, state));

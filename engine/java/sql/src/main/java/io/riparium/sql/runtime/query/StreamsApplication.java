@@ -77,13 +77,13 @@ public final class StreamsApplication {
     }
 
     /** Creates an instance, which the caller starts. After a failure the caller must call stop(). */
-    KafkaStreams create(Map<String, Object> properties, Map<String, Uuid> sourceIds,
+    KafkaStreams create(Map<String, Object> properties, Map<String, Uuid> sourceIds, LiveSourceTopics topics,
             Function<StreamsConfig, Topology> builder,
             Consumer<Throwable> onFailure) {
         properties.putAll(diagnostics.streamsConfig());
         StreamsConfig config = new StreamsConfig(properties);
         streams = new KafkaStreams(builder.apply(config), config,
-                PausableConsumer.supplier(this::isPaused, sourceIds));
+                PausableConsumer.supplier(this::isPaused, sourceIds, topics::countPoll));
 
         streams.setUncaughtExceptionHandler(error -> {
             diagnostics.log(() -> ProcessingError.of(Type.STREAMS_THREAD, ServerException.describe(error),

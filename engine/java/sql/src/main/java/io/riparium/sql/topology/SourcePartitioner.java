@@ -1,0 +1,167 @@
+package io.riparium.sql.topology;
+
+import io.riparium.sql.catalog.Source;
+import io.riparium.sql.types.Row;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/**
+ * Learns the partitioner of a source's producers, and so the home of each key: the partition that has its
+ * state. Thread-safe; calls may block until the partitioner is known.
+ *
+ * <p>The candidates only become fewer, and a home is settled when all of them agree on it. So a settled home
+ * never changes. The candidates are always the intersection of the stored findings, in their order and
+ * without those that would leave none. So all servers agree on a settled home, also after a restart.
+ */
+final class SourcePartitioner {
+    /** Stands for the present partition of a row that is being repartitioned. */
+    static final int ANYWHERE = -1;
+    /** So many keys tell a known partitioner from a custom one that matched by chance. */
+    private static final int SAMPLE_SIZE = 1000;
+
+    private final Source source;
+    private final String topic;
+    private final KeyCodec keys;
+    private final SourceTopics topics;
+    private final int partitions;
+    private final Set<Partitioner> candidates;
+    /** The partitioners that put every sampled key where it is. */
+    private final Set<Partitioner> matching = EnumSet.allOf(Partitioner.class);
+    /** The partitions of the first sampled keys, by their digests. */
+    private final Map<UUID, Integer> sampled = new HashMap<>();
+    private int sampledRecords;
+    private boolean hasSplitKey;
+    private long pollsAtLastSample = -1;
+
+    SourcePartitioner(Source source, KeyCodec keys, SourceTopics topics, Set<Partitioner> candidates) {
+        this.source = source;
+        this.keys = keys;
+        this.topics = topics;
+        this.candidates = EnumSet.copyOf(candidates);
+        topic = source.topic().name();
+        partitions = topics.partitions(topic);
+    }
+
+    Source source() {
+        return source;
+    }
+
+    int partitions() {
+        return partitions;
+    }
+
+    /**
+     * Returns the key's home, which is settled afterwards. If the topic allows several, it prefers the row's
+     * present partition.
+     */
+    int settle(Row key, int present) {
+        byte[] bytes = keys.hashed(topic, key);
+        return bytes == null ? Math.max(0, present) : settle(bytes, present);
+    }
+
+    /**
+     * Returns the partition in which to look a key up, without settling it. It is the key's home if the topic
+     * had the key when the row was fetched. Otherwise the lookup finds nothing anywhere.
+     */
+    int find(Row key, int present) {
+        byte[] bytes = keys.hashed(topic, key);
+        return bytes == null ? Math.max(0, present) : find(bytes, present);
+    }
+
+    /** Whether the sample has shown that no known partitioner wrote the topic. */
+    synchronized boolean isUnknown() {
+        return matching.isEmpty();
+    }
+
+    /** Whether the producers have a partitioner of their own, which has kept each sampled key together. */
+    synchronized boolean isCustom() {
+        sample();
+        return matching.isEmpty() && !hasSplitKey;
+    }
+
+    private synchronized int settle(byte[] key, int present) {
+        int home = find(key, present);
+        if (candidatesFor(key, home).size() < candidates.size()) {
+            narrow(candidatesFor(key, home));
+            return settle(key, present); // Another server's finding may have come first.
+        }
+        return home;
+    }
+
+    private synchronized int find(byte[] key, int present) {
+        if (!isSettled(key) && pollsAtLastSample < 0) {
+            readFindings();
+        }
+        if (!isSettled(key)) {
+            sample();
+        }
+        return candidatesFor(key, present).isEmpty() ? firstHome(key) : present;
+    }
+
+    private boolean isSettled(byte[] key) {
+        return candidates.size() == 1 || candidatesFor(key, firstHome(key)).size() == candidates.size();
+    }
+
+    private int firstHome(byte[] key) {
+        return candidates.iterator().next().partition(key, partitions);
+    }
+
+    private Set<Partitioner> candidatesFor(byte[] key, int partition) {
+        Set<Partitioner> found = EnumSet.copyOf(candidates);
+        found.removeIf(candidate -> candidate.partition(key, partitions) != partition);
+        return found;
+    }
+
+    private void sample() {
+        long polls = topics.polls();
+        if (polls == pollsAtLastSample || isSampleComplete()) {
+            return;
+        }
+
+        topics.sample(topic, this::isSampleComplete, this::observe);
+        if (!matching.containsAll(candidates) && matching.stream().anyMatch(candidates::contains)) {
+            narrow(matching);
+        }
+        pollsAtLastSample = polls;
+    }
+
+    private boolean isSampleComplete() {
+        return matching.size() <= 1 && sampledRecords >= SAMPLE_SIZE;
+    }
+
+    private void observe(ConsumerRecord<byte[], byte[]> record) {
+        byte[] key;
+        try {
+            key = keys.hashed(topic, keys.read(topic, record.key()));
+        } catch (KeyCodec.UnreadableKeyException e) {
+            return; // The query reports it.
+        }
+        if (key == null) {
+            return;
+        }
+
+        matching.removeIf(candidate -> candidate.partition(key, partitions) != record.partition());
+        if (sampledRecords < SAMPLE_SIZE) {
+            sampledRecords++;
+            Integer earlier = sampled.putIfAbsent(UUID.nameUUIDFromBytes(key), record.partition());
+            hasSplitKey |= earlier != null && earlier != record.partition();
+        }
+    }
+
+    private void narrow(Set<Partitioner> finding) {
+        topics.addFinding(topic, EnumSet.copyOf(finding));
+        readFindings();
+    }
+
+    private void readFindings() {
+        for (Set<Partitioner> finding : topics.findings(topic)) {
+            if (finding.stream().anyMatch(candidates::contains)) {
+                candidates.retainAll(finding);
+            }
+        }
+    }
+}
