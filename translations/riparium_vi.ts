@@ -30066,8 +30066,8 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Join không khớp</translation>
     </message>
     <message>
-        <source>Both sides need the same key bytes and partitioner. A table&apos;s row must not be newer than the stream&apos;s row.</source>
-        <translation>Hai phía cần cùng các byte khóa và partitioner. Dòng của bảng không được mới hơn dòng của stream.</translation>
+        <source>Both sides need equal keys. A table&apos;s row must not be newer than the stream&apos;s row.</source>
+        <translation>Hai phía cần có khóa bằng nhau. Dòng của bảng không được mới hơn dòng của stream.</translation>
     </message>
     <message>
         <source>Expression error</source>

@@ -12,7 +12,7 @@ from harness import (
     serializers,
 )  # First, so that the current confluent-kafka is loaded instead of the system's.
 from harness.server import Server
-from harness.streaming_sql import EARLIEST, TIMEOUT_SECONDS, SqlServer, eventually
+from harness.streaming_sql import EARLIEST, TIMEOUT_SECONDS, SqlClient, SqlServer, eventually
 
 from confluent_kafka import Consumer, Producer, TopicPartition
 
@@ -91,6 +91,27 @@ class RegistryFormats(unittest.TestCase):
             f"CREATE STREAM {name} WITH (KAFKA_TOPIC = '{name}', VALUE_FORMAT = '{FORMATS[kind]}'{message});"
         )
         return record
+
+    def test_a_protobuf_decimal_is_inferred_only_with_its_scale(self):
+        def create(topic, options):
+            schema = (
+                'syntax = "proto3"; import "confluent/type/decimal.proto"; '
+                f'message Bill {{ confluent.type.Decimal total = 1 {options}; }}'
+            )
+            SqlClient(self.python.url).rest(
+                f'/subjects/{self.ctl.create_topic(topic)}-value/versions',
+                {'schemaType': 'PROTOBUF', 'schema': schema},
+                {'Content-Type': 'application/json'},
+            )
+            statement = f"CREATE STREAM {topic} WITH (KAFKA_TOPIC = '{topic}', VALUE_FORMAT = 'PROTOBUF');"
+            return self.sql.rest('/ksql', {'ksql': statement})
+
+        self.assertIn('DECIMAL(precision, scale)', create('unscaled', '')['message'])
+
+        parameters = '{key: "precision", value: "9"}, {key: "scale", value: "3"}'
+        create('scaled', f'[(confluent.field_meta) = {{params: [{parameters}]}}]')
+        with self.sql.query('SELECT * FROM scaled;') as result:
+            self.assertIn('DECIMAL(9, 3)', result.header['schema'])
 
     def test_hand_written_schemas_with_references_are_read_and_written(self):
         for kind in FORMATS:

@@ -6,6 +6,7 @@ import concurrent.futures
 import json
 import os
 import shutil
+import subprocess
 import unittest
 
 import confluent_kafka
@@ -301,6 +302,37 @@ class SqlServerTest(unittest.TestCase):
             insert(sql, ('a', 1))
             await_rows(sql, 'counts', [['a', 1]])
             self.assertIn('Skipped the record at offset 5', sql.stderr())
+
+    def test_a_newer_command_stops_the_server_and_deletes_nothing(self):
+        with self.sql_server() as sql:
+            sql.execute(self.events)
+            query = start_query(sql, COUNTS)
+            insert(sql, ('a', 1))
+            await_rows(sql, 'counts', [['a', 1]])
+            topics = {name for name in self.admin.list_topics(timeout=60).topics if query in name}
+
+            self.produce(self.command_topic, [json.dumps({'ripariumPlanVersion': 1000})])
+            eventually(lambda: not sql.rest('/healthcheck')['isHealthy'], 'an unhealthy server')
+            self.assertIn('newer Riparium', sql.rest('/ksql', {'ksql': 'SHOW TABLES;'})['message'])
+
+            sql.stop()
+            restart = subprocess.run(sql.arguments, capture_output=True, text=True, timeout=300, check=False)
+            self.assertRegex(restart.stderr, 'cannot start.*newer Riparium')
+            self.assertLessEqual(topics, set(self.admin.list_topics(timeout=60).topics))
+
+    def test_a_query_that_stopped_at_a_row_continues_when_it_is_replaced(self):
+        create = 'CREATE OR REPLACE STREAM squares AS SELECT k, v * v AS square FROM events {};'
+        with self.sql_server() as sql:
+            sql.execute(self.events)
+            insert(sql, ('a', 100_000), ('a', 3))
+            query = start_query(sql, create.format(''), EARLIEST)
+            eventually(lambda: 'overflows' in sql.queries()[query].get('error', ''), 'a refusal')
+
+            sql.execute(f'PAUSE {query}; RESUME {query};')
+            eventually(lambda: sql.stderr().count(f'{query} has stopped') == 2, 'a second attempt')
+
+            sql.execute(create.format('WHERE v < 1000'))
+            await_rows(sql, 'squares', [['a', 9]])
 
     def test_large_rows_that_compress_well_do_not_fill_the_heap(self):
         with self.sql_server() as sql:

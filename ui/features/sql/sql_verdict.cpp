@@ -65,7 +65,7 @@ public:
                 tr("Its window had closed. Increase GRACE PERIOD, and look for timestamps in the future.")};
         }
         if (reason == "NO_JOIN_MATCH") {
-            return {tr("No join match"), tr("Both sides need the same key bytes and partitioner. A table's "
+            return {tr("No join match"), tr("Both sides need equal keys. A table's "
                                             "row must not be newer than the stream's row.")};
         }
         if (reason == "EXPRESSION_ERROR")

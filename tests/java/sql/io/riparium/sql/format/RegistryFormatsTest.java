@@ -96,6 +96,7 @@ class RegistryFormatsTest {
             AVRO    | ['null','R']                                     | STRING       | null      | 0x00
             JSON_SR | {'type':'string'}                                | STRING       | null      | {}
             JSON_SR | {'type':'integer'}                               | BIGINT       | 1         | {"myField":1}
+            JSON_SR | {'type':'string','connect.type':'int32'}         | STRING       | "x"       | {"myField":"x"}
             JSON_SR | {'type':'object'}                                | STRING       | {"x":1}   | {"myField":{"x":1}}
             JSON_SR | {'type':['string','number']}                     | STRING       | "x"       | {"myField":"x"}
             """)

@@ -79,7 +79,7 @@ final class JsonSchemaReader {
         boolean nullable = names.remove("null");
         SchemaBuilder schema =
                 names.size() == 1
-                        ? typed(json.path("connect.type").asText(names.iterator().next()), json, document)
+                        ? typed(connectType(json, names.iterator().next()), json, document)
                         : jsonText();
 
         if (schema.name() == null) {
@@ -100,6 +100,12 @@ final class JsonSchemaReader {
         }
 
         return nullable ? schema.optional() : schema;
+    }
+
+    /** An annotation cannot make a number of a string. */
+    private static String connectType(JsonNode json, String jsonType) {
+        String annotated = json.path("connect.type").asText(jsonType);
+        return jsonType.equals("string") && !annotated.equals("bytes") ? jsonType : annotated;
     }
 
     private static Set<String> typeNames(JsonNode json) {

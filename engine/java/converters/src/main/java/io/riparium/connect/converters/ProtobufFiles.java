@@ -81,15 +81,31 @@ final class ProtobufFiles {
                         field.getOptions().getUnknownFields().getField(FIELD_META).getLengthDelimitedList());
 
         try {
-            Message meta = DynamicMessage.parseFrom(META.findMessageTypeByName("Meta"), bytes);
+            Message.Builder builder = DynamicMessage.newBuilder(META.findMessageTypeByName("Meta")).mergeFrom(bytes);
+            mergeTextOptions(field, builder);
+
+            Message meta = builder.build();
             for (Message entry : ProtobufFiles.<List<Message>>get(meta, "params")) {
                 parameters.put(get(entry, "key"), get(entry, "value"));
             }
-        } catch (InvalidProtocolBufferException e) {
-            // Another option uses the same number.
+        } catch (InvalidProtocolBufferException | TextFormat.ParseException e) {
+            // Another option uses the same number or name.
         }
 
         return parameters;
+    }
+
+    /** The option stays text if the file does not import confluent/meta.proto, which registries allow. */
+    private static void mergeTextOptions(FieldDescriptor field, Message.Builder meta) throws TextFormat.ParseException {
+        TextFormat.Parser parser = TextFormat.Parser.newBuilder().setAllowUnknownFields(true).build();
+        for (DescriptorProtos.UninterpretedOption option : field.getOptions().getUninterpretedOptionList()) {
+            String name = option.getNameList().stream().map(part -> part.getNamePart()).collect(Collectors.joining("."));
+            if (name.equals("confluent.field_meta")) {
+                parser.merge(option.getAggregateValue(), meta);
+            } else if (name.equals("confluent.field_meta.params")) {
+                parser.merge("params { " + option.getAggregateValue() + " }", meta);
+            }
+        }
     }
 
     @SuppressWarnings("unchecked")

@@ -215,9 +215,6 @@ final class JoinPlanner {
             throw error(
                     "A windowed source can be joined only with a source that has the same kind of window.");
         }
-        if (first.sizeMs() != second.sizeMs() && !context.functionConfig().version3()) {
-            throw error("The windows have different sizes, so no two keys are equal. Join windows of one size.");
-        }
         if (!left.onKey() || !right.onKey()) {
             throw error("Windowed sources can be joined only on their keys.");
         }

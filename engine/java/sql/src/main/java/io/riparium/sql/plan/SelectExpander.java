@@ -71,8 +71,10 @@ final class SelectExpander {
 
     private void addColumns(AllColumns star) {
         List<Field> fields = new ArrayList<>(scope.fieldsOf(star.qualifier(), star.position()));
+        // A join prefixes the names of window bounds, so a persistent query can store them.
+        boolean omitsBounds = persistent && (query.joins().isEmpty() || scope.functionConfig().version3());
         fields.removeIf(field -> field.role() == Field.Role.PSEUDO
-                || (persistent && field.role() == Field.Role.WINDOW_BOUND));
+                || (omitsBounds && field.role() == Field.Role.WINDOW_BOUND));
 
         Set<Expression> expressions = new LinkedHashSet<>();
         if (!query.partitionBy().isEmpty() && star.qualifier() == null) {
