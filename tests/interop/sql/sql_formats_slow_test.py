@@ -3,6 +3,7 @@ schema registry.
 """
 
 import http.server
+import json
 import threading
 import unittest
 import urllib.error
@@ -112,6 +113,25 @@ class RegistryFormats(unittest.TestCase):
         create('scaled', f'[(confluent.field_meta) = {{params: [{parameters}]}}]')
         with self.sql.query('SELECT * FROM scaled;') as result:
             self.assertIn('DECIMAL(9, 3)', result.header['schema'])
+
+    def test_a_stream_does_not_overtake_a_table_with_a_registry_key(self):
+        for kind in FORMATS.values():
+            with self.subTest(kind):
+                for source, key, name, numbers in (
+                    ('TABLE', 'PRIMARY KEY', f'users_{kind}', range(5000)),
+                    ('STREAM', 'KEY', f'visits_{kind}', range(4900, 5000)),
+                ):
+                    self.sql.execute(
+                        f"CREATE {source} {name} (k STRING {key}, n INT) WITH (KAFKA_TOPIC = '{name}', "
+                        f"KEY_FORMAT = '{kind}', VALUE_FORMAT = 'JSON', PARTITIONS = 3);"
+                    )
+                    lines = [{'target': name}, *({'k': f'k{n}', 'n': n} for n in numbers)]
+                    body = '\n'.join(map(json.dumps, lines)).encode()
+                    self.sql.rest('/inserts-stream', body, {'Accept': 'application/json'})
+
+                join = f'visits_{kind} v LEFT JOIN users_{kind} u ON v.k = u.k'
+                rows = self.sql.rows(f'SELECT v.n = u.n FROM {join} EMIT CHANGES LIMIT 100;', EARLIEST)
+                self.assertEqual(rows, [[True]] * 100)
 
     def test_hand_written_schemas_with_references_are_read_and_written(self):
         for kind in FORMATS:

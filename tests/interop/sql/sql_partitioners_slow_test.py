@@ -105,7 +105,10 @@ class SqlPartitionersTest(unittest.TestCase):
     def test_a_group_counts_the_rows_of_all_producers(self):
         self.declare('STREAM', 's')
         self.derive(
-            'TABLE', 'o', 'SELECT k, COUNT(*) FROM s GROUP BY k', **{'processing.guarantee': 'exactly_once_v2'}
+            'TABLE',
+            'o',
+            'SELECT k, COUNT(*) FROM s GROUP BY k',
+            **{'processing.guarantee': 'exactly_once_v2'},
         )
         self.produce('s', LIBRDKAFKA)
         self.expect('SELECT * FROM o;', None, 1)

@@ -48,7 +48,8 @@ class RegistryFormatsTest {
         serdes.register("t", false, spec(format), Samples.ALL_TYPES, true);
         if (format.startsWith("PROTOBUF")) {
             // A Protobuf map has no place for a decimal's scale.
-            assertRefused("DECIMAL(precision, scale)", () -> serdes.registeredColumns("t", false, spec(format)));
+            assertRefused("DECIMAL(precision, scale)",
+                    () -> serdes.registeredColumns("t", false, spec(format)));
         } else {
             assertEquals(Samples.ALL_TYPES, serdes.registeredColumns("t", false, spec(format)));
         }

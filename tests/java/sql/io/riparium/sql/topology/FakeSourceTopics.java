@@ -32,7 +32,8 @@ final class FakeSourceTopics implements SourceTopics {
     }
 
     @Override
-    public void sample(String topic, BooleanSupplier done, Consumer<ConsumerRecord<byte[], byte[]>> callback) {
+    public void sample(String topic, BooleanSupplier done,
+            Consumer<ConsumerRecord<byte[], byte[]>> callback) {
         while (!unsampled.isEmpty() && !done.getAsBoolean()) {
             callback.accept(unsampled.poll());
         }

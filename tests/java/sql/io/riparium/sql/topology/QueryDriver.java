@@ -58,7 +58,8 @@ final class QueryDriver implements AutoCloseable, TableReader.StoreProvider {
         StreamsConfig config = new StreamsConfig(properties);
         SourceTopics topics = new FakeSourceTopics(1);
         topology = output == null
-                ? QueryTopology.persistent(plan, SqlDriver.SERDES, diagnostics, config, topics, Planner.VERSION, sinkConfig)
+                ? QueryTopology.persistent(plan, SqlDriver.SERDES, diagnostics, config, topics,
+                        Planner.VERSION, sinkConfig)
                 : QueryTopology.push(plan, SqlDriver.SERDES, diagnostics, config, topics, output);
         driver = new TopologyTestDriver(topology, properties);
     }

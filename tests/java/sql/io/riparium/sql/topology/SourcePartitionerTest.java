@@ -30,7 +30,8 @@ class SourcePartitionerTest {
 
         for (String key : KEYS) {
             produce(key, partition(producer, key));
-            assertEquals(partition(producer, key), partitioner.find(new Row(key), SourcePartitioner.ANYWHERE));
+            assertEquals(partition(producer, key),
+                    partitioner.find(new Row(key), SourcePartitioner.ANYWHERE));
         }
     }
 
@@ -39,7 +40,8 @@ class SourcePartitionerTest {
     void leavesTheRowsOfOneProducerWhereTheyAre(Partitioner producer) {
         SourcePartitioner partitioner = startServer();
         for (String key : KEYS) {
-            assertEquals(partition(producer, key), partitioner.settle(new Row(key), partition(producer, key)));
+            assertEquals(partition(producer, key),
+                    partitioner.settle(new Row(key), partition(producer, key)));
         }
     }
 
@@ -67,9 +69,10 @@ class SourcePartitionerTest {
 
     private SourcePartitioner startServer() {
         try (SqlDriver sql = new SqlDriver()) {
-            sql.execute("CREATE STREAM s (k STRING KEY, v INT) WITH (KAFKA_TOPIC='s', VALUE_FORMAT='JSON', PARTITIONS=6);");
+            sql.execute(
+                    "CREATE STREAM s (k STRING KEY, v INT) WITH (KAFKA_TOPIC='s', VALUE_FORMAT='JSON', PARTITIONS=6);");
             Source source = sql.catalog.sources().get("S");
-            return new SourcePartitioner(source, new SourceCodec(source, SqlDriver.SERDES).keys, topics,
+            return new SourcePartitioner(source, new SourceCodec(source, SqlDriver.SERDES).keys, null, topics,
                     EnumSet.allOf(Partitioner.class));
         }
     }

@@ -154,7 +154,8 @@ class CommandLogTest {
 
     private Command validate(String statement) {
         RecordedFacts facts = RecordedFacts.recording(CLUSTER);
-        log.state().apply(Parser.parse(statement, Map.of()), Map.of(), facts, offset, Planner.VERSION, plan -> Map.of());
+        log.state().apply(Parser.parse(statement, Map.of()), Map.of(), facts, offset, Planner.VERSION,
+                plan -> Map.of());
         Map<TopicPartition, OffsetAndMetadata> startOffsets =
                 Map.of(new TopicPartition("s", 0), new OffsetAndMetadata(100 * offset, Optional.of(3), ""));
         return new Command(Planner.VERSION, offset, statement, Map.of(), facts.toMap(), startOffsets);

@@ -81,7 +81,8 @@ final class ProtobufFiles {
                         field.getOptions().getUnknownFields().getField(FIELD_META).getLengthDelimitedList());
 
         try {
-            Message.Builder builder = DynamicMessage.newBuilder(META.findMessageTypeByName("Meta")).mergeFrom(bytes);
+            Message.Builder builder =
+                    DynamicMessage.newBuilder(META.findMessageTypeByName("Meta")).mergeFrom(bytes);
             mergeTextOptions(field, builder);
 
             Message meta = builder.build();
@@ -96,10 +97,12 @@ final class ProtobufFiles {
     }
 
     /** The option stays text if the file does not import confluent/meta.proto, which registries allow. */
-    private static void mergeTextOptions(FieldDescriptor field, Message.Builder meta) throws TextFormat.ParseException {
+    private static void mergeTextOptions(FieldDescriptor field, Message.Builder meta)
+            throws TextFormat.ParseException {
         TextFormat.Parser parser = TextFormat.Parser.newBuilder().setAllowUnknownFields(true).build();
         for (DescriptorProtos.UninterpretedOption option : field.getOptions().getUninterpretedOptionList()) {
-            String name = option.getNameList().stream().map(part -> part.getNamePart()).collect(Collectors.joining("."));
+            String name = option.getNameList().stream().map(part -> part.getNamePart())
+                    .collect(Collectors.joining("."));
             if (name.equals("confluent.field_meta")) {
                 parser.merge(option.getAggregateValue(), meta);
             } else if (name.equals("confluent.field_meta.params")) {

@@ -33,7 +33,8 @@ final class Conditionals {
 
     static Compiled not(Operand operand) {
         Evaluator condition = operand.truthValue();
-        return new Compiled(Primitive.BOOLEAN, row -> condition.evaluate(row) instanceof Boolean value ? !value : null);
+        return new Compiled(Primitive.BOOLEAN,
+                row -> condition.evaluate(row) instanceof Boolean value ? !value : null);
     }
 
     static Compiled searchedCase(List<Operand> branches) {

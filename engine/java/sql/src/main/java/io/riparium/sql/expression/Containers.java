@@ -44,9 +44,11 @@ final class Containers {
     /** Returns the entries of a map, unless a key is written as NULL. */
     static List<Operand> requireKeys(List<Operand> entries) {
         for (Operand key : ofPairs(entries, 0)) {
-            Expression written = key.syntax() instanceof Expression.Cast cast ? cast.children().get(0) : key.syntax();
+            Expression written =
+                    key.syntax() instanceof Expression.Cast cast ? cast.children().get(0) : key.syntax();
             if (written instanceof Expression.Literal literal && literal.value() == null) {
-                throw new SqlException(key.syntax().position(), "The key of a map cannot be NULL. Remove the entry.");
+                throw new SqlException(key.syntax().position(),
+                        "The key of a map cannot be NULL. Remove the entry.");
             }
         }
         return entries;

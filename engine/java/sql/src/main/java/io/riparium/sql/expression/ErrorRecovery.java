@@ -53,7 +53,8 @@ public final class ErrorRecovery {
                 return part.evaluate(row);
             } catch (RuntimeException error) {
                 ErrorRecovery recovery = CURRENT.get();
-                if (!recovery.active || error instanceof LimitExceededException || error instanceof RefusalException) {
+                if (!recovery.active || error instanceof LimitExceededException
+                        || error instanceof RefusalException) {
                     throw error;
                 }
 

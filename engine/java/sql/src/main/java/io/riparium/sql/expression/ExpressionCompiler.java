@@ -164,18 +164,21 @@ public final class ExpressionCompiler {
             case BETWEEN -> Predicates.between(operands.get(0), operands.get(1), operands.get(2));
             case IN -> Predicates.in(operands.get(0), operands.subList(1, operands.size()));
             case LIKE -> LikePattern.compile(operands);
-            case NEGATE, ADD, SUBTRACT, MULTIPLY, DIVIDE, MODULO -> arithmetic(expression, operator, operands);
+            case NEGATE, ADD, SUBTRACT, MULTIPLY, DIVIDE, MODULO ->
+                arithmetic(expression, operator, operands);
             case CONCAT -> Arithmetic.concat(operands.get(0), operands.get(1));
             case SUBSCRIPT -> Containers.subscript(operands.get(0), operands.get(1));
             case ARRAY -> Containers.array(operands);
-            case MAP -> Containers.map(functionConfig.version3() ? operands : Containers.requireKeys(operands));
+            case MAP ->
+                Containers.map(functionConfig.version3() ? operands : Containers.requireKeys(operands));
         };
     }
 
     /** As in ksqlDB, a NULL number is an error in a lambda, and so makes the function's whole result NULL. */
     private Compiled arithmetic(Expression expression, Operator operator, List<Operand> written) {
         boolean failsOnNull = !frame.parameters().isEmpty() && !functionConfig.version3();
-        List<Operand> operands = failsOnNull ? written.stream().map(Operand::failingOnNullNumber).toList() : written;
+        List<Operand> operands =
+                failsOnNull ? written.stream().map(Operand::failingOnNullNumber).toList() : written;
 
         Compiled result = operator == Operator.NEGATE ? Arithmetic.negate(operands.get(0))
                 : Arithmetic.binary(operator, operands.get(0), operands.get(1));

@@ -180,7 +180,8 @@ final class ConnectSchemas {
     /** As a STRING, a number would be compared and sorted as text. */
     private static SqlType inferredScalar(Schema schema) {
         SqlType type = scalarType(schema);
-        boolean isDecimal = Decimal.LOGICAL_NAME.equals(schema.name()) || ProtobufConverter.DECIMAL_TEXT.equals(schema.name());
+        boolean isDecimal = Decimal.LOGICAL_NAME.equals(schema.name())
+                || ProtobufConverter.DECIMAL_TEXT.equals(schema.name());
         if (isDecimal && type == Primitive.STRING) {
             throw new FormatException("The schema has a decimal without a usable precision and scale. "
                     + "Declare the columns, with DECIMAL(precision, scale) for that field.");

@@ -42,6 +42,10 @@ public record FormatSpec(Format format, Character delimiter, Boolean wrapSingleV
         return text.equalsIgnoreCase("WRAPPER") ? Nullable.WRAPPER : Nullable.OPTIONAL;
     }
 
+    public FormatSpec withSchemaId(int id) {
+        return new FormatSpec(format, delimiter, wrapSingleValue, schemaFullName, id, nullable);
+    }
+
     public FormatSpec withFormat(Format other) {
         return new FormatSpec(other, delimiter, wrapSingleValue, schemaFullName, schemaId, nullable);
     }

@@ -101,6 +101,9 @@ final class JoinPlanner {
         Source like =
                 Stream.of(right, left).filter(Side::onKey).map(Side::ownPartitioning).filter(Objects::nonNull)
                         .findFirst().orElse(null);
+        if (kind == Step.JoinKind.STREAM_TABLE && !context.functionConfig().version3()) {
+            like = right.source(); // With a registry format, the query learns the keys' schema ID.
+        }
         return result(new Step.Join(number, kind, join.type(), left.input(!left.onKey(), like),
                 right.input(!right.onKey(), like),
                 join.within()), like);

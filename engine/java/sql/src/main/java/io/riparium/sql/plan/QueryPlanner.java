@@ -186,7 +186,8 @@ final class QueryPlanner {
         boolean readsValue = key.stream().flatMap(Expression::walk).anyMatch(
                 part -> part instanceof ColumnRef column && input.scope().named(column.name()).stream()
                         .anyMatch(field -> field.role() == Field.Role.VALUE));
-        Step step = new Step.PartitionBy(input.step(), formulas, readsValue, input.scope().width(), window != null);
+        Step step = new Step.PartitionBy(input.step(), formulas, readsValue, input.scope().width(),
+                window != null);
         return new Relation(step, scope, RelationKey.of(key, window, null), false);
     }
 

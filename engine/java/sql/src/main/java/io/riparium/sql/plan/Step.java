@@ -49,7 +49,8 @@ public sealed interface Step {
      *
      * @param readsValue whether the new key depends on the record's value, so that a null value has none
      */
-    record PartitionBy(Step input, List<Formula> key, boolean readsValue, int width, boolean windowed) implements Step {}
+    record PartitionBy(Step input, List<Formula> key, boolean readsValue, int width,
+            boolean windowed) implements Step {}
 
     /** How two inputs are joined. */
     enum JoinKind { STREAM_TABLE, STREAM_STREAM, TABLE_TABLE, FOREIGN_KEY }

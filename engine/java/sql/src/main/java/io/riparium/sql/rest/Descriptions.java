@@ -75,7 +75,8 @@ record Descriptions(SqlEngine engine) {
     ObjectNode query(RunningQuery query) {
         QueryDefinition definition = query.definition();
         ObjectNode json = plan(definition.statement(), definition.plan(),
-                engine.context().describeTopology(definition.plan(), definition.properties(), definition.stateVersion(),
+                engine.context().describeTopology(definition.plan(), definition.properties(),
+                        definition.stateVersion(),
                         !query.isPersistent()));
         json.setAll(Entities.query(query));
 
@@ -110,7 +111,8 @@ record Descriptions(SqlEngine engine) {
         }
 
         boolean push = parsed.statement() instanceof Query;
-        return plan(parsed.text(), plan, engine.context().describeTopology(plan, properties, Planner.VERSION, push));
+        return plan(parsed.text(), plan,
+                engine.context().describeTopology(plan, properties, Planner.VERSION, push));
     }
 
     private static ObjectNode plan(String statement, QueryPlan plan, String topology) {

@@ -66,7 +66,8 @@ final class CommandWriter {
 
         RecordedFacts facts = RecordedFacts.recording(context.facts());
         ServiceState.Transition transition =
-                before.state().apply(parsed, properties, facts, before.position(), Planner.VERSION, plan -> Map.of());
+                before.state().apply(parsed, properties, facts, before.position(), Planner.VERSION,
+                        plan -> Map.of());
         String commandId = commandId(parsed.statement());
         if (transition.state() == before.state()) {
             return new CommandLog.Outcome(before.position() - 1, commandId, CommandLog.Status.SUCCESS,

@@ -97,7 +97,8 @@ final class AggregateBuilder {
             });
 
             boolean placedByJoin = step.chain().stream().anyMatch(Step.Join.class::isInstance);
-            return context.process(placedByJoin ? arguments : context.placement.ofSource(arguments, GROUP), GROUP,
+            return context.process(placedByJoin ? arguments : context.placement.ofSource(arguments, GROUP),
+                    GROUP,
                     (record, task) -> offer(record, record.value(), task));
         }
 

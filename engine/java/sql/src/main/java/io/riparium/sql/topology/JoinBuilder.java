@@ -186,7 +186,9 @@ final class JoinBuilder {
         // result.
         Function<Row, Row> foreignKey = row -> new Row(row.get(join.left().width()));
         TableJoined<Row, Row> joined =
-                TableJoined.<Row, Row>with(context.placement.partitioner(join, join.left()), context.placement.partitioner(join, join.right()))
+                TableJoined
+                        .<Row, Row>with(context.placement.partitioner(join, join.left()),
+                                context.placement.partitioner(join, join.right()))
                         .withName(name);
         return join.type() == JoinType.INNER
                 ? left.join(right, foreignKey, MATCH, joined)

@@ -74,7 +74,8 @@ final class LatestRow extends ContextualFixedKeyProcessor<Row, Row, Row> {
         try (KeyValueIterator<Row, Row> entries = store.all()) {
             while (entries.hasNext()) {
                 KeyValue<Row, Row> entry = entries.next();
-                if (entry.value.get(2) instanceof Long deletedAt && nowMs - deletedAt > DELETE_RETENTION.toMillis()) {
+                if (entry.value.get(2) instanceof Long deletedAt
+                        && nowMs - deletedAt > DELETE_RETENTION.toMillis()) {
                     store.delete(entry.key);
                 }
             }

@@ -2,6 +2,7 @@ package io.riparium.sql.topology;
 
 import io.riparium.sql.catalog.KeyWindow;
 import io.riparium.sql.catalog.Source;
+import io.riparium.sql.format.FormatSpec;
 import io.riparium.sql.format.InternalSerde;
 import io.riparium.sql.plan.Planner;
 import io.riparium.sql.plan.QueryPlan;
@@ -16,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.Named;
@@ -78,9 +81,11 @@ final class Placement {
 
         KeyWindow window = join.left().window();
         UnaryOperator<KStream<Row, Row>> place = side.repartition()
-                ? input -> input.repartition(context.repartitioned(name, window).withStreamPartitioner(partitioner(join, side)))
+                ? input -> input.repartition(
+                        context.repartitioned(name, window).withStreamPartitioner(partitioner(join, side)))
                 : input -> bringHome(input, name, like, window, route(join, side));
-        return side.step() instanceof Step.Scan scan ? ordered(rows, name, scan.source(), place) : place.apply(rows);
+        return side.step() instanceof Step.Scan scan ? ordered(rows, name, scan.source(), place)
+                : place.apply(rows);
     }
 
     /** Returns the partitioner of records that are sent to this input's partitions. */
@@ -119,11 +124,13 @@ final class Placement {
 
     private KStream<Row, Row> ordered(KStream<Row, Row> rows, String name, Source source,
             UnaryOperator<KStream<Row, Row>> place) {
-        boolean needsOrder = source.table() && source.encoding().window() == null && !version3 && partitions(source) > 1;
+        boolean needsOrder =
+                source.table() && source.encoding().window() == null && !version3 && partitions(source) > 1;
         return needsOrder ? LatestRow.after(context, rows, name, place) : place.apply(rows);
     }
 
-    private KStream<Row, Row> bringHome(KStream<Row, Row> rows, String name, Source like, KeyWindow window, Route route) {
+    private KStream<Row, Row> bringHome(KStream<Row, Row> rows, String name, Source like, KeyWindow window,
+            Route route) {
         if (version3) {
             return requireAtHome(rows, name, like, route, this::trustsCustomPartitioner,
                     "The producers of its sources use different partitioners, so its results are incomplete. "
@@ -133,10 +140,12 @@ final class Placement {
             return rows;
         }
 
-        KStream<Row, Routed> routed = context.process(rows, name + "-route", (record, task) -> task.forward(record,
-                new Routed(record.value(), !isAtHome(record.key(), task.partition(), route))));
-        KStream<Row, Row> moved = branch(routed, name + "-moves", true).repartition(context.repartitioned(name + "-moved", window)
-                .withNumberOfPartitions(partitions(like)).withStreamPartitioner(partitioner(route)));
+        KStream<Row, Routed> routed =
+                context.process(rows, name + "-route", (record, task) -> task.forward(record,
+                        new Routed(record.value(), !isAtHome(record.key(), task.partition(), route))));
+        KStream<Row, Row> moved = branch(routed, name + "-moves", true)
+                .repartition(context.repartitioned(name + "-moved", window)
+                        .withNumberOfPartitions(partitions(like)).withStreamPartitioner(partitioner(route)));
         return branch(routed, name + "-stays", false).merge(moved, Named.as(name + "-placed"));
     }
 
@@ -177,16 +186,25 @@ final class Placement {
                 || join.left().repartition() || join.right().repartition());
     }
 
-    /** The bytes of a registry format contain the producer's schema ID, so its partitioner cannot be learned. */
     private SourcePartitioner createPartitioner(Source source) {
-        KeyCodec keys = usesRegistry(source) ? new KeyCodec(InternalSerde.ROW, source.encoding().window())
-                : new SourceCodec(source, context.serdes).keys;
+        KeyWindow window = source.encoding().window();
+        if (usesRegistry(source) && plan.sources().size() == 1) {
+            // The schema ID in the keys may change, and no row needs to stay where it is.
+            return new SourcePartitioner(source, new KeyCodec(InternalSerde.ROW, window), null, topics,
+                    EnumSet.of(Partitioner.MURMUR2));
+        }
+
+        FormatSpec format = source.encoding().key();
+        Function<FormatSpec, KeyCodec> codec =
+                spec -> new KeyCodec(context.serdes.serde(spec, source.schema().key(), true), window);
+        IntFunction<KeyCodec> bySchemaId =
+                usesRegistry(source) ? id -> codec.apply(format.withSchemaId(id)) : null;
 
         // Version 3 has placed the state of such joins with murmur2.
         boolean hasHashedState = version3 && plan.root().chain().stream().anyMatch(
                 step -> computesPartitions(step) && ((Step.Join) step).kind() != Step.JoinKind.STREAM_TABLE);
-        return new SourcePartitioner(source, keys, topics, usesRegistry(source) || hasHashedState
-                ? EnumSet.of(Partitioner.MURMUR2) : EnumSet.allOf(Partitioner.class));
+        return new SourcePartitioner(source, codec.apply(format), bySchemaId, topics,
+                hasHashedState ? EnumSet.of(Partitioner.MURMUR2) : EnumSet.allOf(Partitioner.class));
     }
 
     private int partitions(Source source) {
@@ -198,7 +216,8 @@ final class Placement {
     }
 
     private static String cannotLookUp(Source table) {
-        return "The keys of " + table.name() + " were not all written with one known partitioner, so the join would "
+        return "The keys of " + table.name()
+                + " were not all written with one known partitioner, so the join would "
                 + "miss rows. Join a copy: CREATE TABLE " + SqlFormatter.name(table.name() + "_COPY")
                 + " AS SELECT * FROM " + SqlFormatter.name(table.name()) + ";";
     }

@@ -142,8 +142,9 @@ public final class QueryDiagnostics {
         drop(DropReason.UNWRITABLE_ROW, () -> message);
         log(() -> entry);
         if (!skipsUnwritableRows) {
-            throw new RefusalException(Examples.shorten(message, MAX_EXAMPLE_LENGTH) + " To skip such rows, set "
-                    + FAIL_ON_PRODUCTION_ERROR + " to false.");
+            throw new RefusalException(
+                    Examples.shorten(message, MAX_EXAMPLE_LENGTH) + " To skip such rows, set "
+                            + FAIL_ON_PRODUCTION_ERROR + " to false.");
         }
     }
 

@@ -40,7 +40,8 @@ public final class QueryTopology {
             StreamsConfig config, SourceTopics topics, int stateVersion,
             Map<String, String> sinkConfig) {
         QueryTopology query =
-                new QueryTopology(plan, new BuildContext(plan, serdes, diagnostics, config, topics, stateVersion, true));
+                new QueryTopology(plan,
+                        new BuildContext(plan, serdes, diagnostics, config, topics, stateVersion, true));
         if (plan.sink() == null) {
             query.results().foreach((key, row) -> diagnostics.written.increment(), Named.as("count"));
         } else {
@@ -54,7 +55,8 @@ public final class QueryTopology {
             StreamsConfig config, SourceTopics topics,
             Consumer<ResultRow> output) {
         QueryTopology query =
-                new QueryTopology(plan, new BuildContext(plan, serdes, diagnostics, config, topics, Planner.VERSION, false));
+                new QueryTopology(plan,
+                        new BuildContext(plan, serdes, diagnostics, config, topics, Planner.VERSION, false));
         query.context.process(query.results(), "push", (record, task) -> {
             if (record.value() == null && !plan.table()) {
                 task.rows().dropNullValue(record.key());

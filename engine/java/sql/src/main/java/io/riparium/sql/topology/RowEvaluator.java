@@ -53,7 +53,8 @@ final class RowEvaluator {
 
     void dropUnserializable(String topic, boolean inKey, Row row, FormatException error) {
         String message = position.get() + Examples.message(error);
-        diagnostics.refuse(new ProcessingError(Type.SERIALIZATION, message, error, row, topic, inKey), message);
+        diagnostics.refuse(new ProcessingError(Type.SERIALIZATION, message, error, row, topic, inKey),
+                message);
     }
 
     /** Throws RefusalException unless the query skips unwritable rows. */

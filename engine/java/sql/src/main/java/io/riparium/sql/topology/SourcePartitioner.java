@@ -2,11 +2,13 @@ package io.riparium.sql.topology;
 
 import io.riparium.sql.catalog.Source;
 import io.riparium.sql.types.Row;
+import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
@@ -22,10 +24,13 @@ final class SourcePartitioner {
     static final int ANYWHERE = -1;
     /** So many keys tell a known partitioner from a custom one that matched by chance. */
     private static final int SAMPLE_SIZE = 1000;
+    private static final int SCHEMA_ID_OFFSET = 1;
 
     private final Source source;
     private final String topic;
-    private final KeyCodec keys;
+    /** Returns the codec for a schema ID. It is null once the ID is known, and for a format without one. */
+    private IntFunction<KeyCodec> keysBySchemaId;
+    private KeyCodec keys;
     private final SourceTopics topics;
     private final int partitions;
     private final Set<Partitioner> candidates;
@@ -35,11 +40,14 @@ final class SourcePartitioner {
     private final Map<UUID, Integer> sampled = new HashMap<>();
     private int sampledRecords;
     private boolean hasSplitKey;
+    private boolean hasReadFindings;
     private long pollsAtLastSample = -1;
 
-    SourcePartitioner(Source source, KeyCodec keys, SourceTopics topics, Set<Partitioner> candidates) {
+    SourcePartitioner(Source source, KeyCodec keys, IntFunction<KeyCodec> keysBySchemaId, SourceTopics topics,
+            Set<Partitioner> candidates) {
         this.source = source;
         this.keys = keys;
+        this.keysBySchemaId = keysBySchemaId;
         this.topics = topics;
         this.candidates = EnumSet.copyOf(candidates);
         topic = source.topic().name();
@@ -58,8 +66,8 @@ final class SourcePartitioner {
      * Returns the key's home, which is settled afterwards. If the topic allows several, it prefers the row's
      * present partition.
      */
-    int settle(Row key, int present) {
-        byte[] bytes = keys.hashed(topic, key);
+    synchronized int settle(Row key, int present) {
+        byte[] bytes = hashed(key);
         return bytes == null ? Math.max(0, present) : settle(bytes, present);
     }
 
@@ -67,8 +75,8 @@ final class SourcePartitioner {
      * Returns the partition in which to look a key up, without settling it. It is the key's home if the topic
      * had the key when the row was fetched. Otherwise the lookup finds nothing anywhere.
      */
-    int find(Row key, int present) {
-        byte[] bytes = keys.hashed(topic, key);
+    synchronized int find(Row key, int present) {
+        byte[] bytes = hashed(key);
         return bytes == null ? Math.max(0, present) : find(bytes, present);
     }
 
@@ -83,7 +91,15 @@ final class SourcePartitioner {
         return matching.isEmpty() && !hasSplitKey;
     }
 
-    private synchronized int settle(byte[] key, int present) {
+    /** A key in a registry format starts with the producer's schema ID, which the first record shows. */
+    private byte[] hashed(Row key) {
+        if (keysBySchemaId != null) {
+            sample();
+        }
+        return keys.hashed(topic, key);
+    }
+
+    private int settle(byte[] key, int present) {
         int home = find(key, present);
         if (candidatesFor(key, home).size() < candidates.size()) {
             narrow(candidatesFor(key, home));
@@ -92,8 +108,8 @@ final class SourcePartitioner {
         return home;
     }
 
-    private synchronized int find(byte[] key, int present) {
-        if (!isSettled(key) && pollsAtLastSample < 0) {
+    private int find(byte[] key, int present) {
+        if (!isSettled(key) && !hasReadFindings) {
             readFindings();
         }
         if (!isSettled(key)) {
@@ -134,12 +150,18 @@ final class SourcePartitioner {
     }
 
     private void observe(ConsumerRecord<byte[], byte[]> record) {
-        byte[] key;
+        Row row;
         try {
-            key = keys.hashed(topic, keys.read(topic, record.key()));
+            row = keys.read(topic, record.key());
         } catch (KeyCodec.UnreadableKeyException e) {
             return; // The query reports it.
         }
+
+        if (row != null && keysBySchemaId != null) {
+            keys = keysBySchemaId.apply(ByteBuffer.wrap(record.key()).getInt(SCHEMA_ID_OFFSET));
+            keysBySchemaId = null;
+        }
+        byte[] key = keys.hashed(topic, row);
         if (key == null) {
             return;
         }
@@ -163,5 +185,6 @@ final class SourcePartitioner {
                 candidates.retainAll(finding);
             }
         }
+        hasReadFindings = true;
     }
 }

@@ -96,8 +96,9 @@ final class StepBuilder {
 
         boolean copiesHeaders = plan.sink() != null && !(plan.root() instanceof Step.Aggregate);
         if (copiesHeaders && !context.diagnostics.skipsUnwritableRows) {
-            rows.refuse(null, "The headers take " + size + " bytes, and a join or a table passes on only " + limit
-                    + ". Increase max.request.size and topic.max.message.bytes.");
+            rows.refuse(null,
+                    "The headers take " + size + " bytes, and a join or a table passes on only " + limit
+                            + ". Increase max.request.size and topic.max.message.bytes.");
         }
         return record.withHeaders(new RecordHeaders());
     }

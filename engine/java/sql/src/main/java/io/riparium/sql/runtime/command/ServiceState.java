@@ -46,7 +46,8 @@ public record ServiceState(Catalog catalog, Map<String, QueryDefinition> queries
         if (parsed.statement() instanceof Statement.ControlQuery control) {
             return control(control);
         }
-        CatalogChange change = new Planner(catalog, properties, parsed, planVersion).change(facts, queryNumber);
+        CatalogChange change =
+                new Planner(catalog, properties, parsed, planVersion).change(facts, queryNumber);
         if (change.catalog() == catalog) {
             return new Transition(this, change.message(), change, null);
         }

@@ -42,7 +42,8 @@ public final class PropertyPolicy {
     private static final Set<String> STATEMENT_PROPERTIES =
             Set.of("ksql.output.topic.name.prefix", ServerConfig.TABLE_SCANS,
                     "ksql.persistence.default.format.key", "ksql.persistence.default.format.value",
-                    QueryDiagnostics.FAIL_ON_PRODUCTION_ERROR, WRAP_SINGLE_VALUES, FunctionConfig.COLLECT_LIST_LIMIT, FunctionConfig.COLLECT_SET_LIMIT);
+                    QueryDiagnostics.FAIL_ON_PRODUCTION_ERROR, WRAP_SINGLE_VALUES,
+                    FunctionConfig.COLLECT_LIST_LIMIT, FunctionConfig.COLLECT_SET_LIMIT);
     /**
      * The switches of ksqlDB that would change a result, each with the only value that the server implements.
      */
@@ -115,7 +116,8 @@ public final class PropertyPolicy {
             throw new ConfigException(name + " supports only the value " + FIXED.get(name) + ". Remove it.");
         }
 
-        if (name.equals(ServerConfig.TABLE_SCANS) || name.equals(QueryDiagnostics.FAIL_ON_PRODUCTION_ERROR) || (name.equals(WRAP_SINGLE_VALUES) && !value.isEmpty())) {
+        if (name.equals(ServerConfig.TABLE_SCANS) || name.equals(QueryDiagnostics.FAIL_ON_PRODUCTION_ERROR)
+                || (name.equals(WRAP_SINGLE_VALUES) && !value.isEmpty())) {
             ConfigDef.CaseInsensitiveValidString.in("true", "false").ensureValid(name, value);
         }
         if (name.equals(FunctionConfig.COLLECT_LIST_LIMIT) || name.equals(FunctionConfig.COLLECT_SET_LIMIT)) {

@@ -72,7 +72,8 @@ final class LiveSourceTopics implements SourceTopics {
     }
 
     @Override
-    public void sample(String topic, BooleanSupplier done, Consumer<ConsumerRecord<byte[], byte[]>> callback) {
+    public void sample(String topic, BooleanSupplier done,
+            Consumer<ConsumerRecord<byte[], byte[]>> callback) {
         List<TopicPartition> partitions = cluster.topics().partitions(topic);
         Map<TopicPartition, Long> starts = sampledUpTo.getOrDefault(topic, Map.of());
         Map<TopicPartition, Long> ends = cluster.topics().offsets(partitions, OffsetSpec.latest());
@@ -105,7 +106,8 @@ final class LiveSourceTopics implements SourceTopics {
         }
 
         cluster.topics().createIfMissing(log);
-        Threads.await(cluster.send(new ProducerRecord<>(log.name(), 0, null, Utils.utf8(finding.toString()))));
+        Threads.await(
+                cluster.send(new ProducerRecord<>(log.name(), 0, null, Utils.utf8(finding.toString()))));
     }
 
     private List<JsonNode> readLog() {

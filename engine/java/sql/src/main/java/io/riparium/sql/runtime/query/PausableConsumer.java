@@ -37,7 +37,8 @@ final class PausableConsumer extends BoundedConsumer {
         topicIds = new TopicIdTracker(this, sourceIds);
     }
 
-    static KafkaClientSupplier supplier(BooleanSupplier queryPaused, Map<String, Uuid> sourceIds, Runnable onFetch) {
+    static KafkaClientSupplier supplier(BooleanSupplier queryPaused, Map<String, Uuid> sourceIds,
+            Runnable onFetch) {
         return new DefaultKafkaClientSupplier() {
             @Override
             public KafkaConsumer<byte[], byte[]> getConsumer(Map<String, Object> config) {

@@ -22,7 +22,8 @@ record PushQuery(QueryDefinition definition, StreamsApplication application) imp
                 context.cluster().groups().initialize(application.id(), definition.startOffsets());
                 LiveSourceTopics topics = LiveSourceTopics.inMemory(context.cluster());
                 application
-                        .create(context.streams().push(application.id(), definition.properties()), Map.of(), topics,
+                        .create(context.streams().push(application.id(), definition.properties()), Map.of(),
+                                topics,
                                 config -> QueryTopology.push(definition.plan(), context.serdes(),
                                         application.diagnostics(), config, topics,
                                         callback),

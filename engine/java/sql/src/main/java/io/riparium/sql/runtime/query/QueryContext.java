@@ -34,7 +34,8 @@ public record QueryContext(KafkaCluster cluster, SerdeFactory serdes, StreamsPro
     }
 
     /** Builds a topology without running it. */
-    public String describeTopology(QueryPlan plan, Map<String, String> properties, int stateVersion, boolean push) {
+    public String describeTopology(QueryPlan plan, Map<String, String> properties, int stateVersion,
+            boolean push) {
         String id = "explain";
         QueryDiagnostics diagnostics = new QueryDiagnostics(id);
         LiveSourceTopics topics = LiveSourceTopics.inMemory(cluster);

@@ -123,7 +123,8 @@ final class QuerySupervisor implements RunningQuery {
             WindowChangelogs changelogs =
                     new WindowChangelogs(context.cluster(), application.id(), query.plan());
 
-            LiveSourceTopics topics = LiveSourceTopics.durable(context.cluster(), application.id(), context.streams().replicas());
+            LiveSourceTopics topics = LiveSourceTopics.durable(context.cluster(), application.id(),
+                    context.streams().replicas());
 
             KafkaStreams streams = application.create(
                     context.streams().persistent(application.id(), query.properties()), ids, topics,
