@@ -86,7 +86,7 @@ class RegistryFormatsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-            AVRO    | 'float'                                          | DOUBLE       | 0.1       | 0xcdcccc3d
+            AVRO    | 'float'                                          | DOUBLE       | 0.5       | 0x0000003f
             AVRO    | ['long','null']                                  | BIGINT       | null      | 0x02
             AVRO    | {'type':'enum','name':'E','symbols':['X','Y']}   | STRING       | "Y"       | 0x02
             AVRO    | {'type':'fixed','name':'F','size':2}             | BYTES        | "AP8="    | 0x00ff
@@ -132,6 +132,16 @@ class RegistryFormatsTest {
         List<Column> columns = Samples.ALL_TYPES.subList(0, 11);
         serdes.register("t", false, spec("PROTOBUF"), columns, true);
         assertEquals(columns, serdes.registeredColumns("t", false, spec("PROTOBUF")));
+    }
+
+    @Test
+    void aFloatIsWidenedExactlyExceptForQueriesOfTheFirstRelease() {
+        byte[] record = FakeRegistry.frame(addSchema("AVRO", "'float'"), bytes("0xcdcccc3d"));
+        Serde<Row> rounding = serdes.roundingFloats().serde(spec("AVRO"), columns("myfield DOUBLE"), false);
+
+        assertEquals(new Row((double) 0.1f),
+                serde("AVRO", "myfield DOUBLE").deserializer().deserialize("t", record));
+        assertEquals(new Row(0.1), rounding.deserializer().deserialize("t", record));
     }
 
     @Test

@@ -23,6 +23,12 @@ final class ConnectReader {
     private static final long MAX_PLAIN_TIMESTAMP_MS = 253_402_300_799_999L;
 
     private final ValueBudget budget = new ValueBudget();
+    private final boolean roundsFloats;
+
+    /** See {@link SerdeFactory#roundingFloats}. */
+    ConnectReader(boolean roundsFloats) {
+        this.roundsFloats = roundsFloats;
+    }
 
     /** The schema is null for schemaless data. A mismatch throws FormatException. */
     Object read(SqlType type, Schema schema, Object value) {
@@ -69,7 +75,7 @@ final class ConnectReader {
         return Arrays.asList(values);
     }
 
-    private static Object scalar(SqlType type, Schema schema, Object value) {
+    private Object scalar(SqlType type, Schema schema, Object value) {
         if (value instanceof java.util.Date date) {
             SqlType stored = ConnectSchemas.scalarType(schema);
             long number = ConnectJson.number(schema, date);
@@ -85,6 +91,8 @@ final class ConnectReader {
             return Scalars.fromLong(type, number);
         } else if (value instanceof BigDecimal decimal) {
             return Scalars.fromDecimal(type, decimal);
+        } else if (value instanceof Float number && type == Primitive.DOUBLE && !roundsFloats) {
+            return number.doubleValue();
         } else if (value instanceof byte[] bytes) {
             return scalar(type, schema, ByteBuffer.wrap(bytes));
         }

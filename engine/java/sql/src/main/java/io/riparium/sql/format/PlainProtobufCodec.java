@@ -35,7 +35,8 @@ final class PlainProtobufCodec implements RowCodec {
     @Override
     public Row read(String topic, byte[] bytes) {
         SchemaAndValue data = attempt(() -> messages.read(bytes));
-        return new Row(((List<?>) new ConnectReader().read(rowType, data.schema(), data.value())).toArray());
+        return new Row(
+                ((List<?>) new ConnectReader(false).read(rowType, data.schema(), data.value())).toArray());
     }
 
     private static <T> T attempt(Callable<T> conversion) {

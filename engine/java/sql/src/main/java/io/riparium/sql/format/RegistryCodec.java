@@ -28,14 +28,17 @@ final class RegistryCodec implements RowCodec {
     private final FormatSpec spec;
     private final SqlType.Struct rowType;
     private final boolean wrapped;
+    private final boolean roundsFloats;
     private final String defaultName;
     private final Map<String, Function<Row, byte[]>> writers = new ConcurrentHashMap<>();
 
-    RegistryCodec(Registry registry, FormatSpec spec, List<Column> columns, boolean key) {
+    RegistryCodec(Registry registry, FormatSpec spec, List<Column> columns, boolean key,
+            boolean roundsFloats) {
         this.registry = spec.nullable() == ProtobufConverter.Nullable.WRAPPER
                 ? registry.enabling(ProtobufConverter.WRAPPER_FOR_NULLABLES)
                 : registry;
         this.spec = spec;
+        this.roundsFloats = roundsFloats;
         rowType = new SqlType.Struct(columns);
         wrapped = spec.wraps(columns.size(), key);
         defaultName = NAMESPACE + (key ? "Key" : "Value");
@@ -62,7 +65,7 @@ final class RegistryCodec implements RowCodec {
     public Row read(String topic, byte[] bytes) {
         SchemaAndValue data = registry.read(topic, bytes);
         SqlType type = storedType(data.schema());
-        Object value = new ConnectReader().read(type, data.schema(), data.value());
+        Object value = new ConnectReader(roundsFloats).read(type, data.schema(), data.value());
         if (value == null) {
             return null;
         }

@@ -17,11 +17,23 @@ import org.apache.kafka.common.utils.Utils;
  */
 public final class SerdeFactory {
     private final Map<String, Object> registrySettings = new HashMap<>();
+    private final boolean roundsFloats;
 
     /** Reads the server's properties ksql.schema.registry.*. */
     public SerdeFactory(Map<String, ?> properties) {
         Utils.entriesWithPrefix(properties, "ksql.schema.registry.")
                 .forEach((name, value) -> registrySettings.put("schema.registry." + name, value));
+        roundsFloats = false;
+    }
+
+    private SerdeFactory(SerdeFactory original) {
+        registrySettings.putAll(original.registrySettings);
+        roundsFloats = true;
+    }
+
+    /** Plan version 3 read a 32-bit float by its shortest text, and its state can have such numbers as keys. */
+    public SerdeFactory roundingFloats() {
+        return new SerdeFactory(this);
     }
 
     /**
@@ -43,7 +55,7 @@ public final class SerdeFactory {
                 new DelimitedCodec(columns, Objects.requireNonNullElse(spec.delimiter(), ',')).serde();
             case PROTOBUF_NOSR -> new PlainProtobufCodec(columns, spec.nullable()).serde();
             case AVRO, PROTOBUF, JSON_SR ->
-                new RegistryCodec(registry(spec.format(), key), spec, columns, key).serde();
+                new RegistryCodec(registry(spec.format(), key), spec, columns, key, roundsFloats).serde();
         };
     }
 
@@ -72,7 +84,8 @@ public final class SerdeFactory {
      */
     public void register(String topic, boolean key, FormatSpec spec, List<Column> columns, boolean sink) {
         if (spec.format().usesRegistry() && !columns.isEmpty()) {
-            new RegistryCodec(requireRegistry(spec, key), spec, columns, key).register(topic, sink);
+            new RegistryCodec(requireRegistry(spec, key), spec, columns, key, roundsFloats).register(topic,
+                    sink);
         }
     }
 

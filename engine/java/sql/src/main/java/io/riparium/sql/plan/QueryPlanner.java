@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Plans the clauses of a SELECT in the order of execution. */
@@ -183,12 +184,16 @@ final class QueryPlanner {
         }
 
         KeyWindow window = keyless ? null : input.key().window();
-        boolean readsValue = key.stream().flatMap(Expression::walk).anyMatch(
-                part -> part instanceof ColumnRef column && input.scope().named(column.name()).stream()
-                        .anyMatch(field -> field.role() == Field.Role.VALUE));
-        Step step = new Step.PartitionBy(input.step(), formulas, readsValue, input.scope().width(),
+        List<Integer> valueColumns = IntStream.range(0, key.size())
+                .filter(i -> readsValue(key.get(i), input.scope())).boxed().toList();
+        Step step = new Step.PartitionBy(input.step(), formulas, valueColumns, input.scope().width(),
                 window != null);
         return new Relation(step, scope, RelationKey.of(key, window, null), false);
+    }
+
+    private static boolean readsValue(Expression expression, RowScope scope) {
+        return expression.walk().anyMatch(part -> part instanceof ColumnRef column
+                && scope.named(column.name()).stream().anyMatch(field -> field.role() == Field.Role.VALUE));
     }
 
     private static Relation explode(Relation input, List<SelectList.Item> items) {

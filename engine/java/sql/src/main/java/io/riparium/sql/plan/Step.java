@@ -47,9 +47,9 @@ public sealed interface Step {
     /**
      * Replaces the key columns and appends their values to the row, which has the given width before.
      *
-     * @param readsValue whether the new key depends on the record's value, so that a null value has none
+     * @param valueColumns the indexes of the key columns that depend on the value, and are NULL without one
      */
-    record PartitionBy(Step input, List<Formula> key, boolean readsValue, int width,
+    record PartitionBy(Step input, List<Formula> key, List<Integer> valueColumns, int width,
             boolean windowed) implements Step {}
 
     /** How two inputs are joined. */

@@ -3,6 +3,7 @@ package io.riparium.sql.topology;
 import io.riparium.sql.catalog.KeyWindow;
 import io.riparium.sql.format.InternalSerde;
 import io.riparium.sql.format.SerdeFactory;
+import io.riparium.sql.plan.Planner;
 import io.riparium.sql.plan.QueryPlan;
 import io.riparium.sql.types.Row;
 import java.util.Arrays;
@@ -52,7 +53,7 @@ final class BuildContext {
 
     BuildContext(QueryPlan plan, SerdeFactory serdes, QueryDiagnostics diagnostics, StreamsConfig config,
             SourceTopics topics, int stateVersion, boolean durable) {
-        this.serdes = serdes;
+        this.serdes = stateVersion == Planner.OLDEST_VERSION ? serdes.roundingFloats() : serdes;
         this.diagnostics = diagnostics;
         this.durable = durable;
         diagnostics.skipsUnwritableRows = "false".equalsIgnoreCase(

@@ -144,15 +144,16 @@ final class StepBuilder {
 
         return context.map(input, "partition-by", (record, rows) -> {
             Row row = record.value();
-            if (row == null && step.readsValue()) {
-                return record.withKey(null);
-            }
             if (row == null) {
                 row = new Row(new Object[step.width()]);
                 Rows.copy(record.key(), row.values(), 0, keyCount);
             }
 
             Row columns = rows.project(step.key(), row);
+            if (record.value() == null) {
+                step.valueColumns().forEach(index -> columns.values()[index] = null);
+            }
+
             Row key = Rows.keyOrNull(columns);
             if (step.windowed() && key != null) {
                 Row former = record.key();
