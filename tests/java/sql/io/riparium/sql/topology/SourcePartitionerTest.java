@@ -70,7 +70,8 @@ class SourcePartitionerTest {
     private SourcePartitioner startServer() {
         try (SqlDriver sql = new SqlDriver()) {
             sql.execute(
-                    "CREATE STREAM s (k STRING KEY, v INT) WITH (KAFKA_TOPIC='s', VALUE_FORMAT='JSON', PARTITIONS=6);");
+                    "CREATE STREAM s (k STRING KEY, v INT) "
+                            + "WITH (KAFKA_TOPIC='s', VALUE_FORMAT='JSON', PARTITIONS=6);");
             Source source = sql.catalog.sources().get("S");
             return new SourcePartitioner(source, new SourceCodec(source, SqlDriver.SERDES).keys, null, topics,
                     EnumSet.allOf(Partitioner.class));

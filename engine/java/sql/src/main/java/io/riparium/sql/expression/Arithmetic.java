@@ -133,7 +133,7 @@ final class Arithmetic {
         };
     }
 
-    /** Java has one exception for overflow and for division by zero. A right operand of zero never overflows. */
+    /** Java has one exception for overflow and division by zero. A right operand of 0 never overflows. */
     private static BinaryOperator<Object> namingOverflow(BinaryOperator<Object> function) {
         return (a, b) -> {
             try {

@@ -195,7 +195,7 @@ public final class ExpressionCompiler {
                 return evaluator.evaluate(row);
             } catch (IntegerOverflowException error) {
                 throw new RefusalException(SqlFormatter.format(expression)
-                        + " overflows its integer type. Use a wider type, or leave such rows out with WHERE.");
+                        + " overflows its integer type. Use a wider type, or skip such rows with WHERE.");
             }
         };
     }

@@ -31,7 +31,7 @@ public final class SerdeFactory {
         roundsFloats = true;
     }
 
-    /** Plan version 3 read a 32-bit float by its shortest text, and its state can have such numbers as keys. */
+    /** Plan version 3 read a 32-bit float by its shortest text, and its state can have such keys. */
     public SerdeFactory roundingFloats() {
         return new SerdeFactory(this);
     }

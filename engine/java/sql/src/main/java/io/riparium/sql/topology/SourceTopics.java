@@ -19,6 +19,6 @@ public interface SourceTopics {
     /** Returns all that was passed to addFinding, in the same order on every server of the query. */
     List<Set<Partitioner>> findings(String topic);
 
-    /** Records that the topic is written with one of these partitioners. It lasts as long as the query's state. */
+    /** Records, for the life of the query, that the topic is written with one of these partitioners. */
     void addFinding(String topic, Set<Partitioner> candidates);
 }
