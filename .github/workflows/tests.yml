@@ -16,6 +16,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0 # tests/lint compares with the first release.
       - uses: ./.github/actions/prepare
       - run: .ci/run
       - if: failure()

@@ -12,6 +12,16 @@ set_tests_properties(rules/source rules/self rules/test_slots rules/runner rules
 riparium_test(rules/format "${CMAKE_SOURCE_DIR}/tests/reformat" --check)
 set_tests_properties(rules/format PROPERTIES LABELS rules TIMEOUT 900 SKIP_RETURN_CODE 77 RESOURCE_LOCK maven)
 
+# The locks keep two tests from downloading the same tool. clang-tidy takes longest, so it must not keep Maven waiting.
+riparium_test(rules/lint "${CMAKE_SOURCE_DIR}/tests/lint" ruff mypy shellcheck javac)
+riparium_test(rules/lint_cpp "${CMAKE_SOURCE_DIR}/tests/lint" clang-tidy --build "${CMAKE_BINARY_DIR}")
+riparium_test(rules/lint_self "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py")
+set_tests_properties(rules/lint rules/lint_cpp rules/lint_self PROPERTIES LABELS rules TIMEOUT 1800 SKIP_RETURN_CODE 77
+                     SKIP_REGULAR_EXPRESSION "OK \\(skipped=" WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
+set_tests_properties(rules/lint rules/lint_self PROPERTIES RESOURCE_LOCK maven DEPENDS interop/download_dependencies)
+set_tests_properties(rules/lint_cpp PROPERTIES RESOURCE_LOCK clang-tidy PROCESSORS 3 COST 900)
+set_property(TEST rules/lint_self APPEND PROPERTY RESOURCE_LOCK clang-tidy)
+
 if(RIPARIUM_UI AND CMAKE_GENERATOR STREQUAL Ninja)
     riparium_test(rules/groups "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/groups_test.py" "${CMAKE_BINARY_DIR}")
     set_tests_properties(rules/groups PROPERTIES LABELS rules TIMEOUT 300)

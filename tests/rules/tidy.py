@@ -17,6 +17,10 @@ import shard
 from harness import registries
 
 
+def program():
+    return registries.toolchain('clang-tidy') / 'clang_tidy/data/bin/clang-tidy'
+
+
 def clang_flags(command):
     """Keeps the definitions and include paths. Clang cannot use GCC's warnings and precompiled headers."""
     words = shlex.split(command)
@@ -29,7 +33,7 @@ def clang_flags(command):
 
 def main(build, words):
     try:
-        tidy = registries.toolchain('clang-tidy') / 'clang_tidy/data/bin/clang-tidy'
+        tidy = program()
     except registries.Unreachable as error:
         registries.skip_or_fail(error)
 
