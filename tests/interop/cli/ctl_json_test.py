@@ -1,7 +1,7 @@
 """Scripts depend on the JSON of ripariumctl, so no key of data/cli_json.txt may disappear or change its type.
 
 RIPARIUM_REGENERATE=1 rewrites that file. Review the difference, and leave out keys that appear only for a
-moment.
+moment. A released key cannot be dropped this way: see released_names_test.py.
 """
 
 import json
@@ -13,30 +13,13 @@ import confluent_kafka
 
 from harness import kafka_connect, streaming_sql
 from harness.deployment import Deployment
-from harness.server import ROOT, ripariumctl
+from harness.public_names import CLI_JSON, json_names
+from harness.server import ripariumctl
 from harness.waiting import until_equal
-
-GOLDEN = ROOT / 'tests/data/cli_json.txt'
-TYPES = {dict: 'object', list: 'array', str: 'string', bool: 'boolean', int: 'number', float: 'number'}
-
-
-def shape(value, path=''):
-    """Yields a line such as ".brokers[].id: number" for each value. A key that is not a word, such as a
-    config's name, becomes *.
-    """
-    if isinstance(value, dict) and value:
-        for key, member in value.items():
-            yield from shape(member, f'{path}.{key if key.isidentifier() else "*"}')
-    elif isinstance(value, list) and value:
-        for item in value:
-            yield from shape(item, path + '[]')
-    if value is not None and path:
-        yield f'{path}: {TYPES[type(value)]}'
 
 
 def printed_shape(command, arguments):
-    lines = ripariumctl(*command.split(), *arguments, '-o', 'json').splitlines()
-    return {f'{command} {entry}' for line in lines for entry in shape(json.loads(line))}
+    return json_names(command, ripariumctl(*command.split(), *arguments, '-o', 'json'))
 
 
 class JsonOutput(unittest.TestCase):
@@ -111,8 +94,8 @@ class JsonOutput(unittest.TestCase):
             return set().union(*(printed_shape(*each) for each in commands.items()))
 
         if os.environ.get('RIPARIUM_REGENERATE'):
-            GOLDEN.write_text(''.join(line + '\n' for line in sorted(printed())))
-        golden = set(GOLDEN.read_text().splitlines())
+            CLI_JSON.write_text(''.join(line + '\n' for line in sorted(printed())))
+        golden = set(CLI_JSON.read_text().splitlines())
         self.assertCountEqual(commands, {re.match(r'[a-z -]+(?= )', line)[0] for line in golden})
         until_equal(lambda: golden - printed(), set())
 
