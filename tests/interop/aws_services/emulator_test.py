@@ -875,7 +875,7 @@ class Emulator(unittest.TestCase):
         self.assertIn('again', until(lambda: self.take(queue), 'the 17th event'))
         self.assertEqual(s3.list_objects_v2(Bucket='looping')['KeyCount'], 8)
 
-    def start_queue_loop(self, name, **mapping_options):
+    def start_queue_loop(self, name, send_options='{}', **mapping_options):
         """Maps a queue to a function that sends it the next number. Returns that queue, a queue of the
         numbers that the function has received, and the mapping's UUID.
         """
@@ -887,7 +887,7 @@ class Emulator(unittest.TestCase):
             import boto3
             sqs, count = boto3.client('sqs'), int(event['Records'][0]['body'])
             sqs.send_message(QueueUrl='{counts}', MessageBody=str(count))
-            sqs.send_message(QueueUrl='{queue}', MessageBody=str(count + 1))""",
+            sqs.send_message(QueueUrl='{queue}', MessageBody=str(count + 1), **{send_options})""",
         )
         self.allow_role(name, '*', '*')
         # Concurrent batches end in any order, so the last result might not be that of the last message.
@@ -924,6 +924,22 @@ class Emulator(unittest.TestCase):
         self.send_at_depths(queue, {'100': 16, '200': 15})
         self.assertEqual(until(lambda: self.take(counts), 'the other message of the batch'), '200')
 
+    def test_a_loop_stops_although_the_function_copies_the_trace_header(self):
+        header = "{'DataType': 'String', 'StringValue': event['Records'][0]['attributes']['AWSTraceHeader']}"
+        copy = f'dict(MessageSystemAttributes=dict(AWSTraceHeader={header}))'
+        queue, counts, mapping = self.start_queue_loop('copying', copy)
+
+        self.send_at_depths(queue, {'14': 13})
+        self.assertEqual(self.counts_until_stopped(counts, mapping), [14, 15, 16])
+
+    def test_a_new_message_does_not_prolong_a_loop(self):
+        queue, counts, mapping = self.start_queue_loop('mixing')
+
+        self.send_at_depths(queue, {'16': 15, '114': 13})
+        received = []
+        until(lambda: received.append(self.take(counts)) or '116' in received, 'the end of the second loop')
+        self.assertCountEqual(filter(None, received), ['16', '114', '115', '116'])
+
     def test_a_loop_of_dead_letters_stops_too(self):
         queue, counts, mapping = self.start_queue_loop('retrying')
 
@@ -952,7 +968,7 @@ class Emulator(unittest.TestCase):
 
         self.send_at_depths(queue, {'no-number': 1, '200': 0})
         self.assertEqual(self.counts_until_stopped(counts, mapping), [])
-        self.assertEqual(kept(), ('0', '1'))
+        until_equal(kept, ('0', '1'))
 
     def test_the_stopped_messages_of_a_loop_do_not_hold_back_later_ones(self):
         queue, counts, _ = self.start_queue_loop('crowded', BatchSize=1)
@@ -961,6 +977,22 @@ class Emulator(unittest.TestCase):
         self.send_at_depths(queue, {str(number): 16 for number in range(10)})
         self.send_at_depths(queue, {'100': 15})
         self.assertEqual(until(lambda: self.take(counts), 'the message behind the stopped ones'), '100')
+
+    def test_a_redrive_policy_moves_all_stopped_messages_of_a_loop(self):
+        queue, _, _ = self.start_queue_loop('redriven', BatchSize=1)
+        dead_letters = self.queue('redriven-dead')
+        redrive = json.dumps({'deadLetterTargetArn': arn_of('sqs', 'redriven-dead'), 'maxReceiveCount': 1})
+        self.sqs.set_queue_attributes(
+            QueueUrl=queue, Attributes={'VisibilityTimeout': '1', 'RedrivePolicy': redrive}
+        )
+
+        def moved():
+            found = self.sqs.get_queue_attributes(QueueUrl=dead_letters, AttributeNames=['All'])
+            return found['Attributes']['ApproximateNumberOfMessages']
+
+        for _ in range(30):
+            self.send_at_depths(queue, {str(number): 16 for number in range(10)})
+        until_equal(moved, '300')
 
     def kill_emulator(self):
         def process():

@@ -3,17 +3,20 @@
 import contextlib
 import contextvars
 import functools
+import itertools
 import json
 import time
 from collections.abc import Iterator
 
 from riparium_aws.adapter.functions import response_of
 from riparium_aws.adapter.loop_detection import (
+    Generation,
     add_trace_header,
+    continues_loop,
     current_depth,
-    depth_of_message,
+    generation_of,
+    next_of_generation,
     track_depth,
-    without_loops,
 )
 from riparium_aws.adapter.patching import Module, Original, Response, replaces
 from riparium_aws.adapter.state import State
@@ -24,6 +27,7 @@ from riparium_aws.outbox import service_of
 
 READ_ACTIONS = ['sqs:ReceiveMessage', 'sqs:DeleteMessage', 'sqs:GetQueueAttributes']
 PROBLEM = 'PROBLEM: '
+MAX_BATCH_SIZE = 10
 
 
 def json_attribute(resource: JsonObject, name: str) -> JsonObject:
@@ -88,6 +92,24 @@ def keep_system_attributes_of_batches(sqs: Module) -> None:
     sqs._HANDLERS['SendMessageBatch'] = send_entries
 
 
+def receive_generation(
+    sqs: Module, url: str, limit: int | None, generation: Generation | None = None
+) -> list[JsonObject]:
+    """Receives for a mapping. It needs the event loop: on a mapping's thread, the sweeps would replace the
+    queue's list, and drop a message that is sent meanwhile.
+    """
+    with sqs._queues_lock:
+        queue = sqs._get_q(url)
+        for message in queue['messages']:
+            sqs._ensure_msg_fields(message)
+        sqs._expire_retained(queue)
+        sqs._dlq_sweep(queue)
+
+        chosen = list(itertools.islice(next_of_generation(queue, generation), limit))
+        timeout = int(queue['attributes'].get('VisibilityTimeout', 30))
+        return sqs._collect_msgs({**queue, 'messages': chosen}, len(chosen), timeout)
+
+
 def install(sqs: Module, state: State, gateway: Gateway | None) -> None:
     track_depth(sqs)
     keep_system_attributes_of_batches(sqs)
@@ -112,8 +134,9 @@ def install(sqs: Module, state: State, gateway: Gateway | None) -> None:
         if may_redrive(sqs, gateway, queue):
             original(queue)
 
-    # This replaces a queue's list. On a mapping's thread, it would drop a message that is sent meanwhile.
-    replaces(sqs, '_receive_messages_for_esm')(state.on_loop)
+    @replaces(sqs, '_receive_messages_for_esm')
+    def receive_batch(_: Original, url: str, size: int) -> list[JsonObject]:
+        return state.on_loop(receive_generation, sqs, url, min(int(size or 1), MAX_BATCH_SIZE))
 
 
 def denial_of_reader(gateway: Gateway | None, function: str, role: str, source: str) -> str:
@@ -212,6 +235,21 @@ def delete_only_handled_messages(lambda_svc: Module, state: State) -> None:
         with contextlib.suppress(OSError):  # At worst, the messages are handled again.
             state.on_loop(state.save, 'sqs')
 
+    def fail(mapping: JsonObject) -> None:
+        mapping['LastProcessingResult'] = 'FAILED'
+        lambda_svc._esm_backoff_until[mapping['UUID']] = time.time() + lambda_svc._ESM_BACKOFF_SECONDS
+
+    def stop_loop(mapping: JsonObject, url: str, message: JsonObject) -> None:
+        """Receives all such messages at once, which counts for a redrive policy and frees the mapping."""
+        from ministack.services import sqs
+
+        state.on_loop(receive_generation, sqs, url, None, generation_of(message))
+        mapping['LastProcessingResult'] = 'FAILED'
+
+        # A pause would let them become visible again before later ones are read.
+        if message['visible_at'] <= time.time():
+            fail(mapping)
+
     @replaces(lambda_svc, '_run_sqs_batch')
     def run_batch(
         _: Original,
@@ -230,15 +268,14 @@ def delete_only_handled_messages(lambda_svc: Module, state: State) -> None:
         if not batch:
             return
 
-        allowed = without_loops(lambda_svc, function, batch)
-        receipts = {message['id']: message['receipt_handle'] for message in allowed}
-        records = [record for record in event['Records'] if record['messageId'] in receipts]
+        generation = generation_of(batch[0])
+        if continues_loop(lambda_svc, function, generation):
+            return stop_loop(mapping, url, batch[0])
 
-        result: JsonObject = {'error': True}
-        if records:
-            # A batch mixes generations. Its highest depth would grow without a loop.
-            lambda_svc._invoke_depth.set(min(map(depth_of_message, allowed)) + 1)
-            result = lambda_svc._execute_function(function, {'Records': records})
+        receipts = {message['id']: message['receipt_handle'] for message in batch}
+        records = [record for record in event['Records'] if record['messageId'] in receipts]
+        lambda_svc._invoke_depth.set(generation.depth + 1)
+        result = lambda_svc._execute_function(function, {'Records': records})
 
         if result.get('error'):
             failed = set(receipts)
@@ -249,13 +286,7 @@ def delete_only_handled_messages(lambda_svc: Module, state: State) -> None:
 
         handled = {receipts[name] for name in receipts.keys() - failed}
         if not handled:
-            mapping['LastProcessingResult'] = 'FAILED'
-
-            # A pause after stopped messages would let them become visible again before later ones are read.
-            now = time.time()
-            if records or any(message['visible_at'] <= now for message in batch):
-                lambda_svc._esm_backoff_until[mapping['UUID']] = now + lambda_svc._ESM_BACKOFF_SECONDS
-            return
+            return fail(mapping)
 
         delete(url, handled)
         mapping['LastProcessingResult'] = f'OK - {len(handled)} of {len(batch)} records'
