@@ -426,6 +426,25 @@ class Stacks(StackCase):
         )
         self.assertNotRegex(saved, 'hush[12]')
 
+    def test_a_stack_policy_that_would_protect_a_resource_is_refused(self):
+        allow = {'Effect': 'Allow', 'Action': 'Update:*', 'Principal': '*', 'Resource': '*'}
+        deny = {**allow, 'Effect': 'Deny', 'Action': 'Update:Replace'}
+        create = {
+            'StackName': 'guarded',
+            'TemplateBody': json.dumps({'Resources': {'A': parameter('/guarded')}}),
+        }
+
+        for statements in [allow, deny], [{**allow, 'Resource': 'LogicalResourceId/B'}]:
+            body = json.dumps({'Statement': statements})
+            self.assertIn(
+                'stack policies', expect_error(self.stacks.create_stack, **create, StackPolicyBody=body)[2]
+            )
+
+        self.stacks.create_stack(**create, StackPolicyBody=json.dumps({'Statement': [allow]}))
+        self.expect('guarded', 'CREATE_COMPLETE')
+        refusal = expect_error(self.stacks.set_stack_policy, StackName='guarded', StackPolicyBody=body)
+        self.assertIn('stack policies', refusal[2])
+
     def test_an_invalid_template_creates_no_stack(self):
         valid = {'A': parameter('/invalid/a')}
         aliases = 'a0: &a0 {x: y}\n' + ''.join(

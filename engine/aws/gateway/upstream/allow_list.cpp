@@ -53,8 +53,8 @@ constexpr AllowedOperations allowed_operations[] = {
     {"dynamodb", "UpdateContinuousBackups", "The setting is stored, but no backups are made."},
     {"cloudformation",
      "ValidateTemplate CreateStack UpdateStack DeleteStack CreateChangeSet ExecuteChangeSet DeleteChangeSet "
-     "CancelUpdateStack ContinueUpdateRollback RollbackStack UpdateTerminationProtection SignalResource"},
-    {"cloudformation", "SetStackPolicy", "Stack policies are stored, but prevent no update."},
+     "CancelUpdateStack ContinueUpdateRollback RollbackStack UpdateTerminationProtection SignalResource "
+     "SetStackPolicy"},
     {"ssm", "PutParameter DeleteParameter DeleteParameters AddTagsToResource RemoveTagsFromResource"},
     {"glue",
      "CreateDatabase UpdateDatabase DeleteDatabase CreateTable UpdateTable DeleteTable CreatePartition "

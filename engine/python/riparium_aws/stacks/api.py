@@ -35,8 +35,6 @@ WITHOUT_EFFECT = (
     'NotificationARNs',
     'RollbackConfiguration.RollbackTriggers',
     'TimeoutInMinutes',
-    'StackPolicyBody',
-    'StackPolicyURL',
 )
 
 # The engine checks a stack's status before it reads the template, which releases store.lock. This lock is
@@ -167,6 +165,7 @@ def change(
     # being adopted.
     request.pop('ImportExistingResources', None)
 
+    check_stack_policy(request)
     role = request.get('RoleARN') or (change_set or stack or {}).get('RoleARN')
     if action in DEPLOYMENTS:
         if role:
@@ -200,6 +199,35 @@ def check_options(request: dict[str, str]) -> None:
         raise ValueError(
             'Riparium does not support ResourceTypes. Limit the caller or the service role with IAM.'
         )
+
+
+def check_stack_policy(request: dict[str, str]) -> None:
+    """Stack policies are not evaluated, so an update could replace or delete what one protects."""
+    for option in 'StackPolicy', 'StackPolicyDuringUpdate':
+        body = request.get(f'{option}Body')
+        if request.get(f'{option}URL') or (body and not allows_every_update(body)):
+            raise ValueError(
+                'Riparium does not enforce stack policies. Remove the policy, and protect the resource with '
+                'DeletionPolicy and UpdateReplacePolicy, or with an IAM policy.'
+            )
+
+
+def allows_every_update(policy: str) -> bool:
+    def is_unlimited(statement: JsonObject) -> bool:
+        return (
+            statement.keys() <= {'Sid', 'Effect', 'Principal', 'Action', 'Resource'}
+            and statement['Effect'] == 'Allow'
+            and statement['Action'] in ('Update:*', ['Update:*'], '*', ['*'])
+            and statement['Resource'] in ('*', ['*'])
+        )
+
+    try:
+        statements = json.loads(policy)['Statement']
+        return bool(statements) and all(
+            map(is_unlimited, statements if isinstance(statements, list) else [statements])
+        )
+    except (ValueError, KeyError, TypeError, AttributeError):
+        return False
 
 
 def options_without_effect(request: dict[str, str]) -> list[str]:
