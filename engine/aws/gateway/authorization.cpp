@@ -85,17 +85,23 @@ void require_action(const Call& call, const std::string& action, const std::stri
         cluster ? cluster->policy : secret_or_key_policy(call, action, resource);
     const JsonObject tags = call.tags_of(call.text("clusterArn", resource));
 
-    const iam::Decision decision =
-        call.gateway.identity_store().decide({.caller = call.caller,
-                                              .action = action,
-                                              .resource = resource,
-                                              .source_ip = call.from,
-                                              .now = call.now,
-                                              .region = call.region,
-                                              .tags = &tags,
-                                              .passed_to_service = passed_to_service},
-                                             policy ? &*policy : nullptr);
+    const iam::RequestContext request{.caller = call.caller,
+                                      .action = action,
+                                      .resource = resource,
+                                      .source_ip = call.from,
+                                      .now = call.now,
+                                      .region = call.region,
+                                      .tags = &tags,
+                                      .passed_to_service = passed_to_service};
+    const iam::Decision decision = call.gateway.identity_store().decide(request, policy ? &*policy : nullptr);
     if (!decision.allowed) deny_access(call, denial_message(call.caller, action, resource, decision));
+
+    // As on AWS, identity policies count for a key only if its own policy names the caller or the account.
+    if (policy && action.starts_with("kms:") && !policy->evaluate(request).statement) {
+        deny_access(call, fmt::format("User: {} is not authorized to perform: {} on resource: {} because no "
+                                      "resource-based policy allows the {} action",
+                                      call.caller, action, resource, action));
+    }
 }
 
 /// Returns an empty string if the action is allowed.

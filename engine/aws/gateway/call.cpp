@@ -77,6 +77,8 @@ JsonObject Call::tags_of(const std::string& arn) const {
     if (const auto* resource = store().connect.find(arn)) return to_json(resource->tags);
     if (owner == "kms") return tags_in(store().kms.keys, arn);
     if (owner == "acm-pca") return tags_in(store().acm_pca.authorities, arn);
+    if (owner == "firehose") return tags_in(store().firehose.streams, arn);
+    if (owner == "lambda" && parts.size() > 6) return tags_in(store().lambda.mappings, parts[6]);
     if (owner == "logs" && parts.size() > 6) return tags_in(store().logs.groups, parts[6]);
 
     const std::string type = parts[5].substr(0, parts[5].find('/')), name = arn.substr(arn.rfind('/') + 1);

@@ -105,6 +105,38 @@ bool covers_resource(const Statement& statement, const RequestContext& context) 
     return statement.not_resource != std::ranges::any_of(statement.resources, covers);
 }
 
+constexpr std::string_view tag_key = "aws:resourcetag/";
+
+/// Whether AWS could give the key a value in this request, although Riparium does not. The other unsupported
+/// keys, such as those of MFA and VPC endpoints, would be missing on AWS too.
+bool has_unknown_value(std::string_view key, const RequestContext& context) {
+    const std::string name = base::lower_case(key), action = base::lower_case(context.action);
+    const std::string service = action.substr(0, action.find(':') + 1);
+
+    if (name.starts_with(tag_key))
+        return !context.tags && context.resource != "*" && service != "kafka-cluster:";
+    if (RequestContext::is_known_key(key) || name == "kms:viaservice") return false;
+    if (name == "aws:tokenissuetime") return principal_arn(context.caller) != context.caller;
+
+    if (name.starts_with("aws:requesttag/") || name == "aws:tagkeys") {
+        constexpr const char* tagging_actions[] = {"*:create*", "*:put*", "*:register*", "*:run*", "*tag*"};
+        const auto is_action = [&](std::string_view pattern) { return matches(pattern, action); };
+        return service != "kafka-cluster:" && !is_action("*:list*") &&
+               std::ranges::any_of(tagging_actions, is_action);
+    }
+    return name.starts_with("aws:principaltag/") || name == "aws:userid" ||
+           (!service.empty() && name.starts_with(service));
+}
+
+/// A value that is unknown here never widens access: a Deny applies, and an Allow does not.
+bool meets_conditions(const Statement& statement, const RequestContext& context) {
+    return std::ranges::all_of(statement.conditions, [&](const Condition& condition) {
+        if (has_unknown_value(condition.key, context) && !statement.revokes_sessions())
+            return !statement.allows;
+        return condition.is_satisfied(context);
+    });
+}
+
 } // namespace
 
 std::string principal_arn(std::string_view caller) {
@@ -121,8 +153,6 @@ std::string without_path(std::string_view arn) {
     if (slash == arn.npos || !(head.ends_with(":role") || head.ends_with(":user"))) return std::string(arn);
     return fmt::format("{}{}", head, arn.substr(arn.rfind('/')));
 }
-
-constexpr std::string_view tag_key = "aws:resourcetag/";
 
 std::optional<std::string> RequestContext::value_of(std::string_view key) const {
     const std::string name = base::lower_case(key);
@@ -262,8 +292,7 @@ Policy::Evaluation Policy::evaluate(const RequestContext& context) const {
             by_account = by_account || one == account_id || one == root_arn;
         }
 
-        const auto holds = [&](const Condition& condition) { return condition.is_satisfied(context); };
-        if ((!named && !by_account) || !std::ranges::all_of(it.conditions, holds)) continue;
+        if ((!named && !by_account) || !meets_conditions(it, context)) continue;
 
         if (!it.allows) return {&it, named};
         if (!ruling.names_caller) ruling = {&it, named};

@@ -96,6 +96,32 @@ private slots:
 
         QVERIFY(!full.value_of("ec2:ResourceTag/env"));
     }
+    void a_key_that_only_aws_would_set_never_widens_access() {
+        const auto is_allowed = [](const std::string& statements, const char* action) {
+            const iam::Policy policy = parse_policy(statements).value();
+            const iam::Statement* deciding = policy.evaluate({session_arn, action, "arn:aws:any"}).statement;
+            return deciding && deciding->allows;
+        };
+
+        for (const auto& [key, action, is_unknown] :
+             {std::tuple("iam:PolicyARN", "iam:AttachRolePolicy", true),
+              {"iam:PolicyARN", "kafka:ListNodes", false},
+              {"s3:prefix", "s3:ListBucket", true},
+              {"aws:RequestTag/stage", "kafka:CreateClusterV2", true},
+              {"aws:TagKeys", "kafka:UntagResource", true},
+              {"aws:TagKeys", "kafka-cluster:CreateTopic", false},
+              {"aws:ResourceTag/stage", "sqs:DeleteQueue", true},
+              {"aws:ResourceTag/stage", "kafka-cluster:ReadData", false},
+              {"aws:PrincipalTag/team", "kafka-cluster:ReadData", true},
+              {"aws:SourceVpce", "s3:GetObject", false}}) {
+            const std::string operands = std::string(":{'") + key + "':'x'}}";
+            const std::string deny = allow_all + "},{" + deny_all + ",'Condition':{'StringEquals'" + operands;
+            const std::string allow = allow_all + ",'Condition':{'StringNotEquals'" + operands;
+
+            FOR_CASE(std::string(key) + " " + action, QCOMPARE(is_allowed(deny, action), !is_unknown));
+            FOR_CASE(std::string(key) + " " + action, QCOMPARE(is_allowed(allow, action), !is_unknown));
+        }
+    }
     void condition_values_may_be_lists_numbers_and_booleans() {
         const auto policy = parse_policy(allow_all + ",'Condition':{'StringEquals':{'k':['a',1,true]}}");
         QCOMPARE(policy.value().statements.at(0).conditions.at(0).values,

@@ -165,6 +165,18 @@ class LifeCycles(unittest.TestCase):
             expect_error(attach, UserName='mallory', PolicyArn=AWS_POLICY + 'AdministratorAccess')[0], 403
         )
 
+    def test_a_key_policy_shuts_out_those_whom_it_does_not_name(self):
+        owner, _ = self.user('key-owner')
+        _, keys = self.user('outsider')
+        self.iam.attach_user_policy(UserName='outsider', PolicyArn=AWS_POLICY + 'AdministratorAccess')
+        disable = self.account.client('kms', keys).disable_key
+
+        key = self.kms.create_key(Policy=resource_policy('Allow', owner, 'kms:*'))['KeyMetadata']['Arn']
+        self.assertEqual(expect_error(disable, KeyId=key)[1], 'AccessDeniedException')
+
+        self.kms.put_key_policy(KeyId=key, Policy=resource_policy('Allow', '000000000000', 'kms:*'))
+        disable(KeyId=key)
+
     def test_a_deny_by_resource_tag_applies_to_every_service(self):
         arn, keys = self.user('untrusted')
         self.iam.put_user_policy(

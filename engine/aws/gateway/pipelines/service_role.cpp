@@ -90,10 +90,12 @@ std::string role_denial(AwsGateway& gateway, const std::string& role_arn, std::s
     const std::string session = role_session_arn(role_arn, "pipeline");
     const std::string region(iam::region_of(resource));
     std::optional<iam::Policy> policy;
-    JsonObject tags;
+    std::optional<JsonObject> tags; // Those of the emulator's resources are unknown.
     if (const Secret* secret = find_in(gateway.store().secrets_manager.secrets, resource)) {
         if (auto parsed = iam::Policy::parse(secret->policy, iam::Policy::Kind::resource))
             policy = std::move(*parsed);
+        tags.emplace();
+        for (const auto& tag : *secret->tags) (*tags)[*tag.key] = *tag.value;
     } else if (gateway.store().msk.clusters.contains(resource)) {
         const auto cluster = gateway.cluster_access(resource);
         policy = cluster->policy;
@@ -112,7 +114,7 @@ std::string role_denial(AwsGateway& gateway, const std::string& role_arn, std::s
                                                                     .resource = resource,
                                                                     .now = gateway.now(),
                                                                     .region = region,
-                                                                    .tags = &tags,
+                                                                    .tags = tags ? &*tags : nullptr,
                                                                     .secure_transport = true},
                                                                    policy ? &*policy : nullptr);
     return decision.allowed ? std::string() : denial_message(session, action, resource, decision);

@@ -170,9 +170,9 @@ private:
             for (const iam::Statement& statement : policy->statements) {
                 for (const iam::Condition& condition : statement.conditions) {
                     if (!iam::RequestContext::is_known_key(condition.key) && !statement.revokes_sessions()) {
-                        add(fmt::format(
-                            "The condition key {} is never set here, so the policy treats it as missing.",
-                            base::as_utf8(condition.key.substr(0, 64))));
+                        add(fmt::format("The condition key {} is never set here. Where AWS could set it, a "
+                                        "Deny that tests it applies, and an Allow does not.",
+                                        base::as_utf8(condition.key.substr(0, 64))));
                     }
                 }
             }
