@@ -12,6 +12,7 @@ import unittest
 
 from harness import aws
 from harness.aws import expect_error, policy
+from harness.server import Folder
 
 AWS_POLICY = 'arn:aws:iam::aws:policy/'
 
@@ -176,6 +177,14 @@ class LifeCycles(unittest.TestCase):
 
         self.kms.put_key_policy(KeyId=key, Policy=resource_policy('Allow', '000000000000', 'kms:*'))
         disable(KeyId=key)
+
+    def test_encryption_that_would_not_happen_is_refused_without_placeholders(self):
+        group = {'logGroupName': 'encrypted', 'kmsKeyId': self.kms.create_key()['KeyMetadata']['Arn']}
+        self.assertIn('--placeholders', expect_error(self.logs.create_log_group, **group)[2])
+
+        with Folder() as folder, aws.Account(folder, '--placeholders') as lenient:
+            lenient.client('logs').create_log_group(**group)
+            self.assertIn('stored unencrypted', str(lenient.call_raw('GetAccount')['notes']))
 
     def test_a_deny_by_resource_tag_applies_to_every_service(self):
         arn, keys = self.user('untrusted')

@@ -147,8 +147,10 @@ class Firehose(unittest.TestCase):
         tags = self.firehose.list_tags_for_delivery_stream(**stream, Limit=1)
         self.assertEqual((tags['Tags'], tags['HasMoreTags']), ([{'Key': 'b', 'Value': 'v'}], True))
 
-        self.firehose.start_delivery_stream_encryption(**stream)
-        self.assertTrue(self.firehose.put_record(**stream, Record={'Data': b'x'})['Encrypted'])
+        self.assertIn(
+            'unencrypted', expect_error(self.firehose.start_delivery_stream_encryption, **stream)[2]
+        )
+        self.assertFalse(self.firehose.put_record(**stream, Record={'Data': b'x'})['Encrypted'])
         self.firehose.stop_delivery_stream_encryption(**stream)
         self.assertEqual(
             self.describe('cycle')['DeliveryStreamEncryptionConfiguration'], {'Status': 'DISABLED'}

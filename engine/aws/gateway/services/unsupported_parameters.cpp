@@ -43,6 +43,15 @@ constexpr UnsupportedParameter refused_parameters[] = {
     {"sts", "SerialNumber TokenCode", "Omit it, because there are no MFA devices to verify the code."},
 };
 
+/// Refused, unless the account accepts placeholders.
+constexpr UnsupportedParameter encryption_parameters[] = {
+    {"firehose", "KMSEncryptionConfig", "The objects are stored unencrypted."},
+    {"firehose", "StartDeliveryStreamEncryption DeliveryStreamEncryptionConfigurationInput",
+     "Undelivered records are stored unencrypted."},
+    {"lambda", "KMSKeyArn", "Filter criteria are stored unencrypted."},
+    {"logs", "kmsKeyId", "Log events are stored unencrypted."},
+};
+
 /// A member that is not in its operation's model needs no row, because it is always reported.
 constexpr UnsupportedParameter ignored_parameters[] = {
     {"acm-pca", "CertificateAuthorityConfiguration KeyStorageSecurityStandard SigningAlgorithm",
@@ -55,9 +64,6 @@ constexpr UnsupportedParameter ignored_parameters[] = {
     {"application-autoscaling", "ScaleInCooldown ScaleOutCooldown", "Only MSK's storage cooldown applies."},
     {"application-autoscaling", "RoleARN", "Storage is scaled without a role."},
     {"firehose", "CloudWatchLoggingOptions", "Delivery errors are in the stream's own log."},
-    {"firehose", "KMSEncryptionConfig", "The objects are stored unencrypted."},
-    {"firehose", "StartDeliveryStreamEncryption DeliveryStreamEncryptionConfigurationInput",
-     "Undelivered records are stored unencrypted."},
     {"firehose", "ThroughputHintInMBs", "Throughput is not limited."},
     {"firehose", "Connectivity", "The stream uses the cluster's ordinary listeners.", "PRIVATE"},
     {"firehose",
@@ -80,8 +86,6 @@ constexpr UnsupportedParameter ignored_parameters[] = {
     {"lambda", "MinimumPollers MaximumPollers PollerGroupName", "A mapping has one poller.", "1"},
     {"lambda", "MetricsConfig", "The only metric is OffsetLag."},
     {"lambda", "LoggingConfig", "The poller writes to the mapping's own log."},
-    {"lambda", "KMSKeyArn", "Filter criteria are stored unencrypted."},
-    {"logs", "kmsKeyId", "Log events are stored unencrypted."},
     {"logs", "logGroupClass", "All log groups behave alike.", "STANDARD"},
     {"monitoring", "Unit", "Metrics are selected whatever their unit."},
     {"monitoring", "AccountId", "The metrics are those of this account.", iam::account_id},
@@ -119,6 +123,8 @@ public:
                     std::string(call_.service->invalid),
                     fmt::format("{} is not supported by Riparium. {}", subject, refused->explanation));
             }
+        } else if (const auto* encryption = find_row(encryption_parameters, path)) {
+            if (is_parameter_set(value)) accept_as_placeholder(subject, encryption->explanation);
         } else if (const auto* ignored = find_row(ignored_parameters, path)) {
             if (is_parameter_set(value, ignored->supported_value))
                 add(fmt::format("{} has no effect here. {}", subject, ignored->explanation));
@@ -142,6 +148,16 @@ private:
                 if (path.ends_with('.' + end)) return &row;
         }
         return nullptr;
+    }
+
+    void accept_as_placeholder(const std::string& subject, std::string_view explanation) {
+        if (!call_.store().settings.placeholders) {
+            throw_api_error(std::string(call_.service->invalid),
+                            fmt::format("{} is not supported by Riparium. {} Omit it, or start the endpoint "
+                                        "with --placeholders to accept that.",
+                                        subject, explanation));
+        }
+        add(fmt::format("{} has no effect here. {}", subject, explanation));
     }
 
     void visit_contents(const Json& value, const Shape& shape, const std::string& path) {

@@ -116,7 +116,6 @@ resource "aws_secretsmanager_secret_policy" "login" {
 resource "aws_cloudwatch_log_group" "application" {
   name              = "/apps/orders"
   retention_in_days = local.first ? 7 : 0
-  kms_key_id        = local.first ? null : aws_kms_key.secrets.arn
   tags              = local.tags
 }
 
