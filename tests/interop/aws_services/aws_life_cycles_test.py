@@ -186,6 +186,20 @@ class LifeCycles(unittest.TestCase):
             lenient.client('logs').create_log_group(**group)
             self.assertIn('stored unencrypted', str(lenient.call_raw('GetAccount')['notes']))
 
+    def test_a_series_that_is_too_long_is_refused_or_marked_as_partial(self):
+        cloudwatch, metric = self.account.client('cloudwatch'), {'Namespace': 'Shop', 'MetricName': 'Orders'}
+        cloudwatch.put_metric_data(Namespace='Shop', MetricData=[{'MetricName': 'Orders', 'Value': 1}])
+        hour = {'StartTime': time.time() - 3600, 'EndTime': time.time() + 1}
+
+        refusal = expect_error(
+            cloudwatch.get_metric_statistics, **metric, **hour, Period=1, Statistics=['Sum']
+        )
+        self.assertEqual(refusal[1], 'InvalidParameterCombination')
+        for period, status in (1, 'PartialData'), (60, 'Complete'):
+            query = {'Id': 'a', 'MetricStat': {'Metric': metric, 'Period': period, 'Stat': 'Sum'}}
+            results = cloudwatch.get_metric_data(MetricDataQueries=[query], **hour)['MetricDataResults']
+            self.assertEqual(results[0]['StatusCode'], status)
+
     def test_a_deny_by_resource_tag_applies_to_every_service(self):
         arn, keys = self.user('untrusted')
         self.iam.put_user_policy(

@@ -52,6 +52,10 @@ JsonObject run_queries(Call& call, const auto& in, const std::vector<MetricQuery
     return {};
 }
 
+bool has_too_many_periods(const auto& in, std::int64_t period_s) {
+    return (in.end_time.ms - in.start_time.ms) / 1000 > TimeRange::max_periods * period_s;
+}
+
 aws::monitoring::GetMetricStatistics::Response
 statistics_response(const aws::monitoring::GetMetricStatistics& in, const std::vector<MetricQuery>& queries,
                     const QueryResults& results) {
@@ -81,6 +85,12 @@ statistics_response(const aws::monitoring::GetMetricStatistics& in, const std::v
 }
 
 JsonObject metric_statistics(Call& call, const aws::monitoring::GetMetricStatistics& in) {
+    if (has_too_many_periods(in, static_cast<std::int32_t>(in.period))) {
+        throw_api_error("InvalidParameterCombination",
+                        "The request exceeds the limit of " + std::to_string(TimeRange::max_periods) +
+                            " datapoints. Increase Period, or shorten the time range.");
+    }
+
     CloudWatchMetric metric;
     call.read(metric);
     std::vector<MetricQuery> queries;
@@ -92,12 +102,16 @@ JsonObject metric_statistics(Call& call, const aws::monitoring::GetMetricStatist
 aws::monitoring::GetMetricData::Response metric_data_response(const aws::monitoring::GetMetricData& in,
                                                               const std::vector<MetricQuery>& queries,
                                                               const QueryResults& results) {
+    const bool is_partial = std::ranges::any_of(
+        queries, [&](const MetricQuery& query) { return has_too_many_periods(in, query.period_s); });
+
     std::vector<aws::monitoring::MetricDataResult> all;
     for (std::size_t i = 0; i < queries.size(); ++i) {
         if (!queries[i].returns_data) continue;
         for (const MetricSeries& series : results[i]) {
-            aws::monitoring::MetricDataResult result{
-                .id = queries[i].id, .label = series.label, .status_code = "Complete"};
+            aws::monitoring::MetricDataResult result{.id = queries[i].id,
+                                                     .label = series.label,
+                                                     .status_code = is_partial ? "PartialData" : "Complete"};
             auto& times = result.timestamps.edit();
             auto& values = result.values.edit();
             for (const auto& [at, value] : series.points) {
