@@ -186,6 +186,16 @@ std::string pattern_error(const JsonObject& pattern) {
     return {};
 }
 
+/// Whether the pattern tests a member of the event that filterable_record() lacks. No record would match.
+bool tests_unfilterable_member(const Json& pattern) {
+    const JsonObject& members = pattern.get_object();
+    for (const char* name : {"headers", "keySchemaMetadata", "valueSchemaMetadata"})
+        if (members.contains(name)) return true;
+
+    const Json* branches = members.if_contains("$or");
+    return branches && std::ranges::any_of(branches->get_array(), tests_unfilterable_member);
+}
+
 Json filterable_record(const SourceRecord& record) {
     JsonObject fields{{"topic", record.partition.topic},
                       {"partition", record.partition.partition},
@@ -212,6 +222,11 @@ base::Result<EventFilter> EventFilter::parse(const std::vector<std::string>& pat
             !error.empty()) {
             return base::Error(base::ErrorCategory::invalid_argument,
                                fmt::format("Invalid filter pattern definition: {}.", error));
+        }
+        if (tests_unfilterable_member(*pattern)) {
+            return base::Error(
+                base::ErrorCategory::invalid_argument,
+                "Riparium cannot filter by headers or schema metadata. Test them in the function.");
         }
         filter.patterns_.push_back(std::move(*pattern));
     }

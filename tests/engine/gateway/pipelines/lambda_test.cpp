@@ -265,7 +265,8 @@ private slots:
         for (const char* pattern :
              {"", "[]", R"({"a":1})", R"({"a":[]})", R"({"a":[[1]]})", R"({"a":[{"like":"x"}]})",
               R"({"a":[{"numeric":["!",1]}]})", R"({"a":[{"cidr":"10.0.0.0/33"}]})", R"({"$or":{"a":[1]}})",
-              R"({"$or":[1]})", R"({"$or":[{"a":1}]})"})
+              R"({"$or":[1]})", R"({"$or":[{"a":1}]})", R"({"headers":{"a":[1]}})",
+              R"({"$or":[{"headers":[1]}]})"})
             QVERIFY2(!EventFilter::parse({pattern}), pattern);
     }
 
