@@ -16,6 +16,17 @@ bool is_promotable(Kind from, Kind to) {
     return from >= Kind::int32 && from < to && to <= Kind::float64;
 }
 
+/// Whether both types count in some unit, but not in the same. Apache Avro accepts that, and reads wrong
+/// values.
+bool changes_unit(const Type& reader, const Type& writer) {
+    if (reader.logical_type == LogicalType::none || writer.logical_type == LogicalType::none) return false;
+
+    const auto quantity_of = [](const Type& type) {
+        return type.logical_type == LogicalType::local_timestamp ? LogicalType::timestamp : type.logical_type;
+    };
+    return quantity_of(reader) != quantity_of(writer) || reader.scale != writer.scale;
+}
+
 class CompatibilityChecker {
 public:
     CompatibilityChecker(const TypeGraph& reader, const TypeGraph& writer, Direction direction)
@@ -73,6 +84,13 @@ private:
         if (reader.kind == Kind::union_type) return union_reads(reader, writer_index);
 
         if (!matches(reader, writer)) return report_mismatch(reader, writer);
+        if (changes_unit(reader, writer)) {
+            return report("LOGICAL_TYPE_MISMATCH",
+                          fmt::format("The {} schema has another logical type or scale than the {} one, so "
+                                      "it would read wrong values.",
+                                      reader_age_, writer_age_),
+                          "Keep the logical type and its scale, and add a new field for the other one.");
+        }
         if (reader.kind == Kind::array || reader.kind == Kind::map)
             return reads(reader.element, writer.element);
         if (reader.kind == Kind::record) return record_reads(reader, writer);

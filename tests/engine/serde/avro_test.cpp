@@ -116,6 +116,25 @@ private Q_SLOTS:
         verify_contains(with->check_reads(*without, serde::Direction::forward).at(0).remedy,
                         "Keep the field");
     }
+    void another_scale_or_unit_is_incompatible() {
+        const auto rule = [](Text reader, Text writer) {
+            const auto found = parse(reader)->check_reads(*parse(writer), serde::Direction::backward);
+            return found.empty() ? std::string() : std::string(found[0].rule);
+        };
+        const auto decimal = [](Text members) {
+            return "{'type':'bytes','logicalType':'decimal'," + members + "}";
+        };
+        const std::string cents = decimal("'precision':6,'scale':2"),
+                          millis = logical("long", "timestamp-millis");
+
+        QCOMPARE(rule(decimal("'precision':6,'scale':3"), cents), "LOGICAL_TYPE_MISMATCH");
+        QCOMPARE(rule("['null'," + logical("long", "timestamp-micros") + "]", millis),
+                 "LOGICAL_TYPE_MISMATCH");
+        QCOMPARE(rule(millis, logical("int", "date")), "LOGICAL_TYPE_MISMATCH");
+        VERIFY_EMPTY(rule(decimal("'precision':9,'scale':2"), cents));
+        VERIFY_EMPTY(rule(millis, "'long'"));
+    }
+
     void a_registered_schema_with_an_illegal_name_and_default_is_usable_for_decoding() {
         serde::SchemaLookup lookup;
         lookup.status = serde::SchemaLookup::Status::found;

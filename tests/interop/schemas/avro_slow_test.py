@@ -74,10 +74,10 @@ class AvroTest(unittest.TestCase):
         self.assertEqual(len(different), 0, ''.join(shortest))
 
     def test_verdicts_equal_those_of_schema_compatibility(self):
-        expected = run(JAVA, 'compare', self.new, self.old)
-        self.assert_same(
-            zip(self.new, self.old), run(RIPARIUM, 'compare', self.new, self.old), expected, without_message
-        )
+        # Only Riparium compares logical types.
+        new, old = ([text.replace('logicalType', 'ignored') for text in it] for it in (self.new, self.old))
+        expected = run(JAVA, 'compare', new, old)
+        self.assert_same(zip(new, old), run(RIPARIUM, 'compare', new, old), expected, without_message)
         counts = collections.Counter(map(without_message, expected))
         print('backward and forward verdicts:', dict(counts))
         self.assertGreaterEqual(len(expected) - counts['error'], 10_000)
