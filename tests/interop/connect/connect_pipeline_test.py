@@ -207,6 +207,24 @@ class PipelineTest(unittest.TestCase):
         self.ctl('topic', 'create', 'lines', '--partitions', 1)
         self.ctl('produce', 'lines', text=''.join(f'{{"id":{number}}}\n' for number in ids))
 
+    def test_apply_sets_a_changed_password(self):
+        self.source.touch()
+        data = self.folder / 'data'
+        with kafka_connect.ConnectServer('--preset', 'single', '--data-dir', data) as server:
+            resources = self.folder / 'connectors.json'
+            resources.write_text(json.dumps({'connectors': [self.connector]}))
+
+            def apply():
+                return self.ctl('apply', '-f', resources, '--data-dir', server.ready['data_dir'])
+
+            apply()
+            until(lambda: 'No changes' in apply(), 'the connector is listed')
+            self.environment['PIPE_PASSWORD'] = 'battery-staple'
+            changes = apply()
+            self.assertIn('database.password', changes)
+            self.assertNotRegex(changes, f'battery-staple|{PASSWORD}')
+            until(lambda: 'No changes' in apply(), 'the new password is in use')
+
     def test_a_changed_connector_needs_a_new_approval(self):
         self.ctl('approval', 'grant', self.document, '--yes')
         self.connector['config']['file'] = '/etc/passwd'

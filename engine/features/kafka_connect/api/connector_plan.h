@@ -15,7 +15,7 @@ inline constexpr const char* masked_keys_setting = "riparium.masked";
 std::vector<ConnectorSpec> connector_specs_of(const std::vector<ConnectorStatus>& connectors);
 
 /// Returns the steps that make `current` match `desired`. A declared configuration replaces the whole current
-/// one. A secret cannot be compared, so it counts as unchanged. No step contains a secret.
+/// one. A secret that is masked in `current` counts as unchanged. No step contains a secret.
 /// REQUIRES: desired.connectors is set.
 std::vector<ResourceChange> plan_connectors(const std::vector<ConnectorStatus>& current,
                                             const ClusterResources& desired, bool prune);

@@ -60,6 +60,8 @@ struct ConnectorStatus {
     std::string dead_letter_topic;
     std::optional<std::int64_t> skipped_records; ///< Tolerated errors since the tasks started.
     std::vector<std::string> notices;            ///< Such as a replaced class, or buffered records.
+    /// For each masked key, a digest of its value. It is meaningful only in the session's process.
+    ConnectProperties secret_digests{};
 };
 
 /// A class that the workers have loaded.

@@ -4,6 +4,7 @@
 #include "api/documents/resource_diff.h"
 #include "features/kafka_connect/api/connector_commands.h"
 #include "features/kafka_connect/api/connector_plan.h"
+#include "features/kafka_connect/client/analysis/config_secrets.h"
 #include "features/kafka_connect/client/transport/connect_json.h"
 
 #include <algorithm>
@@ -55,6 +56,24 @@ base::Result<> resolve_connector_addresses(api::ClusterResources& resources, con
     return {};
 }
 
+/// Replaces the mask of each secret that differs from the declared one, so that the plan sets it again.
+void mark_changed_secrets(std::vector<api::ConnectorStatus>& current,
+                          const std::vector<api::ConnectorSpec>& specs) {
+    std::map<std::string_view, const api::ConnectorSpec*> declared;
+    for (const api::ConnectorSpec& spec : specs) declared[spec.name] = &spec;
+
+    for (api::ConnectorStatus& connector : current) {
+        const auto spec = declared.find(connector.ref.name);
+        if (spec == declared.end()) continue;
+
+        for (const auto& [key, secret] : spec->second->secrets) {
+            const auto digest = connector.secret_digests.find(key);
+            if (digest != connector.secret_digests.end() && digest->second != secret_digest(secret))
+                connector.config[key] = digest->second;
+        }
+    }
+}
+
 } // namespace
 
 void ConnectorResourceService::list(router::Responder::Callback callback) {
@@ -75,9 +94,11 @@ void ConnectorResourceService::plan(const api::ClusterResources& declared, bool 
             return callback(base::Error(*failed));
         }
 
-        const auto& current = body.get<api::ConnectorsResponse>().connectors;
+        auto current = body.get<api::ConnectorsResponse>().connectors;
         if (const auto resolved = resolve_connector_addresses(resources, cluster_, current); !resolved)
             return callback(resolved.error());
+
+        mark_changed_secrets(current, *resources.connectors);
 
         Plan result;
         for (const api::ResourceChange& change : api::plan_connectors(current, resources, prune)) {

@@ -1,7 +1,10 @@
 #include "features/kafka_connect/client/analysis/config_secrets.h"
 
+#include "base/base64.h"
 #include "base/secrets/secrets.h"
 #include "base/utf8.h"
+#include "io/crypto/digest.h"
+#include "io/crypto/keyring.h"
 
 #include <algorithm>
 
@@ -33,6 +36,11 @@ std::string ConfigSecrets::mask(std::string_view text, std::size_t max_bytes) co
 void ConfigSecrets::register_all() const {
     for (const std::string& secret : secrets_)
         if (!base::may_be_ordinary_word(secret)) base::register_secret(secret);
+}
+
+std::string secret_digest(std::string_view secret) {
+    static const crypto::SecretKey key = crypto::SecretKey::random();
+    return base::to_base64(crypto::hmac(crypto::Digest::sha256, key.bytes(), base::as_bytes(secret)));
 }
 
 bool has_masked_secret(const api::ConnectProperties& config) {

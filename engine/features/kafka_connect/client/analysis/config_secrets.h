@@ -24,6 +24,9 @@ private:
     std::vector<std::string> secrets_;
 };
 
+/// Lets this process compare a secret with a masked one. Its key is random, so a digest does not help to
+/// guess.
+std::string secret_digest(std::string_view secret);
 bool has_masked_secret(const api::ConnectProperties& config);
 /// Replaces each api::masked_secret with the key's `current` value. Fails with `invalid_config` if it has
 /// none.

@@ -100,6 +100,8 @@ struct HealthTracker::Evaluation {
         // Only local workers, including those of MSK Connect, have a group.
         if (seen.deployment == Deployment::local || seen.group) secrets.register_all();
         status.config = secrets.masked_config();
+        for (const auto& [key, value] : report.config)
+            if (status.config.at(key) != value) status.secret_digests[key] = secret_digest(value);
         status.connector_class = setting(status.config, "connector.class");
         status.type = report.type;
         status.state = report.instance.state;
