@@ -7,7 +7,7 @@ import socket
 import subprocess
 import unittest
 
-from harness import streaming_sql
+from harness import aws, streaming_sql
 from harness.control import status
 from harness.kafka_connect import ConnectServer
 from harness.prometheus import WEB
@@ -78,6 +78,13 @@ class SharedAddress(unittest.TestCase):
             self.assertEqual(len(targets), 6)
             for target in targets:
                 until(lambda: page(f'http://{target}/metrics'), target)
+
+    def test_msk_lists_each_node_with_its_port(self):
+        with aws.Account(f'{self.data}/account') as account:
+            arn = account.create('shared', Provisioned=aws.provisioned(**aws.PLAIN))
+            nodes = account.kafka.list_nodes(ClusterArn=arn)['NodeInfoList']
+            listed = [node['BrokerNodeInfo']['Endpoints'][0] for node in nodes if 'BrokerNodeInfo' in node]
+            self.assertCountEqual(listed, account.brokers(arn).split(','))
 
     def test_faults_and_network_rules_apply_as_on_separate_addresses(self):
         with Server('--preset', 'ha', '--schema-registry') as server:

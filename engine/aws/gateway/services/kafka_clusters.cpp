@@ -143,6 +143,11 @@ std::string host_of(const std::string& address) {
     return address.substr(0, address.rfind(':'));
 }
 
+/// Scripts append a standard port to a node's host. On a shared address, that would lead to another program.
+std::string node_endpoint_of(const std::string& address) {
+    return host_of(address) == "127.0.0.1" ? address : host_of(address);
+}
+
 /// Scripts pass these strings on, so they name the controllers. Nothing listens on ZooKeeper's ports.
 void add_zookeeper_strings(msk::Provisioned& provisioned, const api::RowStore& rows) {
     if (msk::is_kraft(provisioned.software.kafka_version) || rows.controllers.empty()) return;
@@ -258,9 +263,8 @@ JsonObject list_nodes(Call& call, const aws::kafka::ListNodes& in) {
         std::string arn = fmt::format("{}/{}", info.arn, broker.id);
         arn.replace(arn.find(":cluster/"), 9, ":broker/");
 
-        const std::string own = host_of(broker.address);
-        const BrokerHost host =
-            published_broker_host(call, cluster, broker.id).value_or(BrokerHost{own, own});
+        const BrokerHost own{.name = node_endpoint_of(broker.address), .address = host_of(broker.address)};
+        const BrokerHost host = published_broker_host(call, cluster, broker.id).value_or(own);
         const aws::kafka::BrokerNodeInfo node{
             .attached_eni_id = "eni-" + iam::sha256_hex(arn).substr(0, 17),
             .broker_id = broker.id,
@@ -278,7 +282,7 @@ JsonObject list_nodes(Call& call, const aws::kafka::ListNodes& in) {
     if (msk::is_kraft(provisioned.software.kafka_version)) {
         for (const auto& [key, controller] : rows.controllers) {
             all.emplace_back().controller_node_info.edit().endpoints =
-                std::vector{host_of(controller.address)};
+                std::vector{node_endpoint_of(controller.address)};
         }
     }
     return call.page(aws::kafka::ListNodes::Response{.node_info_list = all});
