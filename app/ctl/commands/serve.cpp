@@ -15,6 +15,7 @@
 #include "platform/descriptor.h"
 #include "platform/shutdown.h"
 #include "platform/signals.h"
+#include "session/local/control/default_port.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
@@ -190,6 +191,18 @@ base::Result<Arguments, int> parse_serve(const Invocation& call) {
     return arguments;
 }
 
+/// A client with default settings would otherwise reach another cluster's data unnoticed.
+void warn_of_default_port_owner(const api::ClusterRow& cluster) {
+    const auto owner = local::DefaultPortFile().owner();
+    if (std::error_code error; cluster.default_port.chosen || !owner || !exists(owner->data_dir, error))
+        return;
+
+    base::log::warn("cluster",
+                    "localhost:9092 belongs to the cluster in {}. Connect to this one at {}, or run "
+                    "'ripariumctl cluster use-default-port --data-dir {}'.",
+                    owner->data_dir.string(), cluster.bootstrap, cluster.data_dir);
+}
+
 /// Runs until the cluster has stopped and returns the exit code.
 int serve_until_stopped(ClusterRunner& runner, ContainerMode* container,
                         std::optional<ClusterAccount>& account, int signals) {
@@ -216,6 +229,7 @@ int serve_until_stopped(ClusterRunner& runner, ContainerMode* container,
                 return report_failure(done.error().detail);
             if (const auto done = container ? container->on_ready(runner) : base::Result<>(); !done)
                 return report_failure(done.error().detail);
+            if (!container) warn_of_default_port_owner(cluster);
             std::cout << (account ? base::json_text(account->ready_line()) : runner.ready_line()) << '\n'
                       << (container ? container->started_lines() : "") << std::flush;
         }

@@ -166,6 +166,12 @@ class Selection(CtlTest):
             with self.server('two') as two:
                 self.assertEqual(two.ready['default_port'], 'localhost:9092')
 
+    def test_serve_says_that_another_cluster_owns_the_default_port(self):
+        with self.server('one') as one:
+            self.assertNotIn('belongs to', one.stderr())
+        with self.server('two') as two:
+            self.assertIn(f'localhost:9092 belongs to the cluster in {self.folder / "one"}.', two.stderr())
+
     def test_a_selection_variable_disables_the_implicit_selection(self):
         with self.server('one') as one:
             self.ctl('topic create kept')
