@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 #include <fmt/ranges.h>
+#include <set>
 
 namespace ctl {
 
@@ -151,6 +152,24 @@ std::string unknown_lag_text(const GroupLag& details) {
     return out;
 }
 
+/// Why the lag of a partition is unknown, or an empty text if it is known.
+std::string_view unknown_lag_cause(const GroupLag& details, const TopicPartition& key) {
+    if (details.lag(key)) return {};
+    if (!details.committed.contains(key)) return details.is_empty(key) ? "" : "no committed offset";
+    if (!details.ends.contains(key)) return "end offset not available";
+    if (details.committed.at(key) > details.ends.at(key)) return "commit beyond the end of the log";
+    if (details.states.at(key) == api::CommitState::truncated) return "log truncated below the commit";
+    return "commit not verified by the leader";
+}
+
+std::set<std::string_view> unknown_lag_causes(const GroupLag& details) {
+    std::set<std::string_view> causes;
+    if (details.group.details_unknown) causes.insert("group could not be described");
+    for (const auto& [key, offset] : details.partitions()) causes.insert(unknown_lag_cause(details, key));
+    causes.erase("");
+    return causes;
+}
+
 std::string text_of(const GroupLag& details) {
     std::string out =
         fmt::format("{}: {}, {}, {}\n", details.group.id, details.group.state,
@@ -227,16 +246,20 @@ int group_list(const Invocation& call) {
     Table table{"GROUP", "STATE", "TYPE", "MEMBERS", "LAG"};
     for (const GroupLag& details : fetch_group_lags(cluster, groups->groups)) {
         const api::Group& group = details.group;
+        const auto causes = unknown_lag_causes(details);
+        const std::string lag = lag_text(details.lag()) + (details.lag() && details.is_partial() ? "+" : "");
+
         table.row({group.id, group.state, group.type,
                    group.details_unknown ? "-" : std::to_string(group.members.size()),
-                   lag_text(details.lag()) + (details.lag() && details.is_partial() ? "+" : "")});
+                   causes.empty() ? lag : fmt::format("{} ({})", lag, fmt::join(causes, ", "))});
         all.push_back({{"group", group.id},
                        {"state", group.state},
                        {"type", group.type},
                        {"protocol", group.protocol},
                        {"members", group.details_unknown ? json::value() : json::value(group.members.size())},
                        {"lag", lag_json(details.lag())},
-                       {"lag_is_partial", details.is_partial()}});
+                       {"lag_is_partial", details.is_partial()},
+                       {"unknown_lag_causes", json::array(causes.begin(), causes.end())}});
     }
 
     if (groups->is_partial) {

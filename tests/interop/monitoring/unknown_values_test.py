@@ -117,6 +117,14 @@ class DeadBroker(Outage):
         )
         self.assertIn('at least 2 records behind', self.ctl('group', 'describe', 'partial').stdout)
 
+    def test_the_list_of_groups_says_why_a_lag_is_unknown(self):
+        causes = {group['group']: group['unknown_lag_causes'] for group in self.json('group', 'list')}
+        self.assertEqual(causes['beyond'], ['commit beyond the end of the log'])
+        self.assertEqual(causes['partial'], ['end offset not available'])
+        self.assertRegex(
+            self.ctl('group', 'list').stdout, r'beyond .* - \(commit beyond the end of the log\)'
+        )
+
     def test_a_commit_beyond_the_end_has_no_lag_metric(self):
         for read in (
             lambda: self.ctl('metrics', 'top', '--once').stdout,
