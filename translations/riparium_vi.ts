@@ -6377,6 +6377,14 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
         <translation>yêu cầu tới topic %1 thất bại với %2</translation>
     </message>
     <message>
+        <source>Partial outage</source>
+        <translation>Gián đoạn một phần</translation>
+    </message>
+    <message>
+        <source>part of topic %1</source>
+        <translation>một phần của topic %1</translation>
+    </message>
+    <message>
         <source>No response</source>
         <translation>Không phản hồi</translation>
     </message>
@@ -6393,16 +6401,16 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
         <translation>Nó sẽ tìm thấy leader mới khi các yêu cầu hết thời gian chờ. Để rút ngắn, hãy giảm socket.timeout.ms trong librdkafka, hoặc request.timeout.ms trong Java.</translation>
     </message>
     <message>
-        <source>topic %1 does not respond, because AZ %2 is cut off</source>
-        <translation>topic %1 không phản hồi, vì AZ %2 bị cắt rời</translation>
+        <source>%1 does not respond, because AZ %2 is cut off</source>
+        <translation>%1 không phản hồi, vì AZ %2 bị cắt rời</translation>
     </message>
     <message>
-        <source>topic %1 does not respond, because broker %2 is unreachable</source>
-        <translation>topic %1 không phản hồi, vì không liên lạc được với broker %2</translation>
+        <source>%1 does not respond, because broker %2 is unreachable</source>
+        <translation>%1 không phản hồi, vì không liên lạc được với broker %2</translation>
     </message>
     <message>
-        <source>topic %1 does not respond</source>
-        <translation>topic %1 không phản hồi</translation>
+        <source>%1 does not respond</source>
+        <translation>%1 không phản hồi</translation>
     </message>
     <message>
         <source>Requests to %1 time out until their brokers return or other replicas take over.</source>

@@ -16,6 +16,33 @@ ClientHealthText missing_topic_text(const ClientHealth& health) {
                    "name.")};
 }
 
+Text unresponsive_topic_text(const ClientHealth& health) {
+    const Text topic = Text::verbatim(health.topic);
+    const Text subject =
+        health.state == ClientState::degraded ? Text("part of topic %1", topic) : Text("topic %1", topic);
+
+    if (!health.az.empty()) return Text("%1 does not respond, because AZ %2 is cut off", subject, health.az);
+    if (health.broker >= 0)
+        return Text("%1 does not respond, because broker %2 is unreachable", subject, health.broker);
+    return Text("%1 does not respond", subject);
+}
+
+ClientHealthText no_response_text(const ClientHealth& health) {
+    const Text title = health.state == ClientState::degraded ? Text("Partial outage") : Text("No response");
+    if (!health.topic.empty()) {
+        return {title, unresponsive_topic_text(health),
+                Text("Requests to %1 time out until their brokers return or other replicas take over.",
+                     partition_count_text(health.amount))};
+    }
+
+    return {title,
+            health.az.empty()
+                ? Text("its requests go to broker %1, which is unreachable", health.broker)
+                : Text("its requests go to broker %1, whose AZ %2 is cut off", health.broker, health.az),
+            Text("It finds the new leaders when its requests time out. To shorten that, lower "
+                 "socket.timeout.ms in librdkafka, or request.timeout.ms in Java.")};
+}
+
 } // namespace
 
 ClientHealthText client_health_text(const ClientHealth& health) {
@@ -40,23 +67,7 @@ ClientHealthText client_health_text(const ClientHealth& health) {
                 Text::verbatim(kafka::message(health.error))};
 
     case ClientCause::no_response:
-        if (topic.empty()) {
-            return {
-                Text("No response"),
-                health.az.empty()
-                    ? Text("its requests go to broker %1, which is unreachable", health.broker)
-                    : Text("its requests go to broker %1, whose AZ %2 is cut off", health.broker, health.az),
-                Text("It finds the new leaders when its requests time out. To shorten that, lower "
-                     "socket.timeout.ms in librdkafka, or request.timeout.ms in Java.")};
-        }
-        return {Text("No response"),
-                (!health.az.empty()
-                     ? Text("topic %1 does not respond, because AZ %2 is cut off", topic, health.az)
-                 : health.broker >= 0 ? Text("topic %1 does not respond, because broker %2 is unreachable",
-                                             topic, health.broker)
-                                      : Text("topic %1 does not respond", topic)),
-                Text("Requests to %1 time out until their brokers return or other replicas take over.",
-                     partition_count_text(health.amount))};
+        return no_response_text(health);
 
     case ClientCause::lag_growing:
         return {Text("Lagging"),

@@ -1,5 +1,6 @@
 #include "analysis/client_health_rule.h"
 #include "analysis/summary.h"
+#include "analysis/text/application_text.h"
 #include "row_fixtures.h"
 #include "support/test_program.h"
 
@@ -84,6 +85,9 @@ private slots:
         ClientEvidence client = waiting;
         client.topics[0].success_age_s = 0;
         QCOMPARE(judged(client), Judgement(ClientState::degraded, ClientCause::no_response));
+
+        QCOMPARE(api::client_health_text(health_of(client)).cause.english(),
+                 "part of topic orders does not respond, because AZ b is cut off");
 
         client.topics[0].success_age_s = 100;
         QCOMPARE(judged(client), is_healthy);
