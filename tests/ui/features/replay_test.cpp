@@ -79,7 +79,7 @@ struct ReplayRig : rig::Cluster {
 class ReplayTest : public QObject {
     Q_OBJECT
 private slots:
-    void the_recording_starts_again_when_the_clock_is_set_back() {
+    void the_recording_is_kept_when_the_clock_is_set_back() {
         ReplayRig it(3);
         it.killAndRecover();
         it.replay.seek(0);
@@ -88,12 +88,12 @@ private slots:
         const qint64 earlierMs = ui::wallMs() - 7'200'000;
         history.followClock(earlierMs);
         QVERIFY(it.replay.isLive());
-        QCOMPARE(history.start() / ui::moments_per_ms, earlierMs);
-        QVERIFY(!it.replay.canShowEvent(0));
+        QCOMPARE_LE(history.steps().back().last / ui::moments_per_ms, earlierMs);
+        QVERIFY(it.replay.canShowEvent(0));
 
-        it.killAndRecover();
         it.replay.seek(0);
         QCOMPARE(it.stepForward(), u"Broker 2 was killed"_s);
+        QCOMPARE(it.replay.rows().brokers.at({2}).state, api::NodeState::offline);
     }
 
     void each_step_within_one_drain_shows_the_state_of_its_sentence() {

@@ -60,11 +60,7 @@ History::History(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge), ope
     connect(&bridge_, &SessionBridge::eventsArrived, this, &History::onEvents);
     connect(&bridge_, &SessionBridge::drained, this, &History::onDrained);
 
-    startRecording(openedMs_);
-}
-
-void History::startRecording(qint64 nowMs) {
-    rows_.recordAll(bridge_.rows(), nextMoment(nowMs));
+    rows_.recordAll(bridge_.rows(), nextMoment(openedMs_));
     checkpoints_ = {{latest_, rows_.added()}};
     hasRows_ = !bridge_.brokers().empty();
 }
@@ -73,17 +69,23 @@ void History::followClock(qint64 nowMs) {
     constexpr qint64 tolerance_ms = 1000;
     if (nowMs + tolerance_ms >= latest_ / moments_per_ms) return;
 
-    // Moment 1 is before every recording, and 0 would mark the event as one of an earlier run.
-    for (EventPosition& position : positions_) position = {std::min<Moment>(position.moment, 1), 0};
-    rows_ = {};
-    logs_ = {};
-    steps_ = {};
-    throughput_.clear();
-    faultPeriods_.clear();
-    latest_ = 0;
+    const qint64 byMs = nowMs - latest_ / moments_per_ms;
+    const Moment by = byMs * moments_per_ms;
+    rows_.shift(by);
+    logs_.shift(by);
+    steps_.shift(by);
+    latest_ += by;
 
-    startRecording(nowMs);
-    emit restarted();
+    for (Checkpoint& checkpoint : checkpoints_) checkpoint.moment += by;
+    for (EventPosition& position : positions_)
+        if (position.moment != 0) position.moment += by;
+    for (Throughput& sample : throughput_) sample.timeMs += byMs;
+    for (FaultPeriod& period : faultPeriods_) {
+        period.fromMs += byMs;
+        if (period.untilMs) *period.untilMs += byMs;
+    }
+
+    emit shifted();
 }
 
 // ---- Reading

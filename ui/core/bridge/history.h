@@ -59,12 +59,12 @@ public:
     /// The logs of this topic are recorded even if it is not among the busiest.
     void setShownTopic(std::string topic) { shownTopic_ = std::move(topic); }
 
-    /// Starts the recording again if the wall clock was set back to `nowMs`, because its moments are times of
-    /// day. The events stay. It runs before anything is recorded.
+    /// If the wall clock was set back to `nowMs`, moves the recording back as far, because its moments are
+    /// times of day. It runs before anything is recorded.
     void followClock(qint64 nowMs);
 
 signals:
-    void restarted();
+    void shifted();
     /// `count` events were appended. The oldest events may have been removed.
     void appended(int count);
 
@@ -82,7 +82,6 @@ private:
     };
 
     explicit History(SessionBridge& bridge);
-    void startRecording(qint64 nowMs);
     Moment nextMoment(qint64 timeMs);
     void touch(const std::vector<api::PartitionKey>& keys);
     void onEvents(const std::vector<api::Event>& events, quint64 dropped);

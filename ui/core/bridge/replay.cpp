@@ -28,7 +28,7 @@ Replay::Replay(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge), histo
     frameTimer_.setInterval(40);
     connect(&frameTimer_, &QTimer::timeout, this, [this] { advance(frameClock_.restart()); });
 
-    connect(&history_, &History::restarted, this, [this] {
+    connect(&history_, &History::shifted, this, [this] {
         goLive();
         past_ = {};
     });

@@ -87,6 +87,10 @@ void RecordedLogs::forgetBefore(Moment moment) {
     while (samples_.size() > 1 && samples_[1].moment <= moment) dropOldest();
 }
 
+void RecordedLogs::shift(Moment by) {
+    for (Sample& sample : samples_) sample.moment += by;
+}
+
 void RecordedLogs::dropOldest() {
     entries_ -= samples_.front().entries;
     samples_.pop_front();

@@ -20,6 +20,7 @@ public:
     void seek(api::RowStore& past, Moment moment) const;
     /// Keeps what a seek to `moment` or later needs.
     void forgetBefore(Moment moment);
+    void shift(Moment by);
 
 private:
     void dropOldest();

@@ -479,6 +479,12 @@ void RecordedRows::seek(PastRows& past, Moment to) const {
     partitions_.seek(rows.partitions, from, to, place);
 }
 
+void RecordedRows::shift(Moment by) {
+    const auto shiftAll = [by](auto&... versions) { (versions.shift(by), ...); };
+    shiftAll(cluster_, azs_, brokers_, controllers_, links_, faults_, topics_, partitions_);
+    forgottenBefore_ += by;
+}
+
 void RecordedRows::forgetBefore(Moment moment) {
     forgottenBefore_ = moment;
     const auto forget = [moment](auto&... versions) { (versions.forgetBefore(moment), ...); };

@@ -43,6 +43,7 @@ public:
     /// REQUIRES: `to` is not forgotten, and nothing will be recorded at or before it.
     void seek(PastRows& past, Moment to) const;
     void forgetBefore(Moment moment);
+    void shift(Moment by);
     /// The number of row versions that were ever recorded.
     std::size_t added() const;
 

@@ -216,6 +216,13 @@ void ReplaySteps::addGap(Moment moment) {
     begin(ReplayStep::Kind::gap, moment);
 }
 
+void ReplaySteps::shift(Moment by) {
+    for (ReplayStep& step : steps_) {
+        step.first += by;
+        step.last += by;
+    }
+}
+
 void ReplaySteps::forgetBefore(Moment moment) {
     while (!steps_.empty() && steps_.front().last < moment) steps_.pop_front();
 }

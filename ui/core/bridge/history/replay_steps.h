@@ -54,6 +54,7 @@ public:
     std::uint64_t add(const api::Event& event, Moment moment, const RecordedRows& rows);
     void addGap(Moment moment);
     void forgetBefore(Moment moment);
+    void shift(Moment by);
 
 private:
     struct Classified;

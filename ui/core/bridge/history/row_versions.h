@@ -96,6 +96,13 @@ public:
         changes_.erase(changes_.begin(), std::ranges::lower_bound(changes_, moment));
     }
 
+    /// Adds `by` to every moment.
+    void shift(Moment by) {
+        for (auto& [key, track] : tracks_)
+            for (Version& version : track) version.since += by;
+        for (Moment& change : changes_) change += by;
+    }
+
     /// The number of versions that were ever added.
     std::size_t added() const { return added_; }
 
