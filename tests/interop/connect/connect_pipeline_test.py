@@ -215,7 +215,7 @@ class PipelineTest(unittest.TestCase):
             resources.write_text(json.dumps({'connectors': [self.connector]}))
 
             def apply():
-                return self.ctl('apply', '-f', resources, '--data-dir', server.ready['data_dir'])
+                return self.ctl('apply', '-f', resources, '--yes', '--data-dir', server.ready['data_dir'])
 
             apply()
             until(lambda: 'No changes' in apply(), 'the connector is listed')
