@@ -4,7 +4,7 @@ version: 1
 name: shop
 preset: ha
 listeners:
-  scram: true
+  scram: true # Clients must log in. To open plaintext as well, add "plaintext: true".
 
 topics:
   - name: orders

@@ -397,7 +397,7 @@ class CustomAdvertisedListeners(unittest.TestCase):
     def test_a_cluster_file_needs_an_approval_and_certificates_cover_the_names(self):
         file = pathlib.Path(self.enterContext(Folder())) / 'shop.yaml'
         file.write_text(
-            f'name: shop\npreset: ha\nlisteners: {{tls: true}}\nbroker_config: '
+            f'name: shop\npreset: ha\nlisteners: {{plaintext: true, tls: true}}\nbroker_config: '
             f'{{{self.KEY}: "{self.VALUE}"}}\n'
         )
 

@@ -324,7 +324,7 @@ class OwnFile(LabTest):
         )
         file = self.write_lab(
             {'files': {'login.properties': settings}},
-            {'listeners': {'sasl_plaintext': True}},
+            {'listeners': {'plaintext': True, 'sasl_plaintext': True}},
             setup=[{'shell': login}],
         )
         student = Student(self, file, '--yes')

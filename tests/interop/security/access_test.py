@@ -102,6 +102,41 @@ class Access(ContainerCase):
         with Server(self.write()) as server:
             self.assertEqual(warnings(server), ['settings_lost'])
 
+    def test_a_secured_listener_closes_plaintext_unless_the_file_names_it(self):
+        for text, expected in (
+            ('listeners: {scram: true}', {'scram'}),
+            ('listeners: {tls: true}', {'tls'}),
+            ('listeners: {sasl_plaintext: true}', {'sasl_plaintext'}),
+            ('iam: {roles: [{name: shop}]}', {'iam'}),
+            ('iam: {roles: [{name: shop}]}\nlisteners: {plaintext: true}', {'iam', 'plaintext'}),
+            ('listeners: {scram: true, plaintext: 9092}', {'scram', 'plaintext'}),
+        ):
+            ready = json.loads(ripariumctl('run', '--file', self.write(text)))
+            self.assertEqual(set(ready['listeners']), expected, text)
+
+        file = self.write('listeners: {client_certificates: required}')
+        self.assertIn('needs the TLS listener', ripariumctl('serve', file, code=1))
+
+    def test_a_stored_cluster_keeps_plaintext_until_its_file_closes_it(self):
+        with Server(self.write('listeners: {scram: true, plaintext: true}')) as server:
+            nodes = pathlib.Path(server.ready['data_dir']) / 'nodes.json'
+
+        # Plaintext was once open by default, without this key.
+        stored = json.loads(nodes.read_text())
+        stored['document_keys'].remove('listeners.plaintext')
+        nodes.write_text(json.dumps(stored))
+
+        for text, is_open in ('', True), ('', True), (', plaintext: false', False):
+            with Server(self.write(f'listeners: {{scram: true{text}}}')) as server:
+                self.assertEqual('plaintext' in server.ready['listeners'], is_open)
+
+    def test_removing_a_listener_from_the_file_does_not_open_plaintext_beside_another(self):
+        with Server(self.write('listeners: {scram: true}')) as server:
+            server.ctl('cluster', 'listeners', 'scram,mtls')
+
+        with Server(self.write()) as server:
+            self.assertEqual(set(server.ready['listeners']), {'mtls'})
+
     def test_a_removed_section_of_users_or_acls_is_reported(self):
         with Server(self.write('acls: []')):
             pass
@@ -172,7 +207,7 @@ class Access(ContainerCase):
             self.assertIn('bypassed through plaintext', server.stderr())
 
     def test_the_overview_follows_acls_and_dynamic_settings(self):
-        with Server(self.write('listeners: {scram: true}'), '--metrics') as server:
+        with Server(self.write('listeners: {scram: true, plaintext: true}'), '--metrics') as server:
             self.assertEqual(warnings(server), ['authentication_bypassed'])
             self.assertEqual(
                 json.loads(ripariumctl('status', '-b', server.bootstrap, '-o', 'json'))['access'],

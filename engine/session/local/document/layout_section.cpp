@@ -75,6 +75,11 @@ void read_listeners(const DocumentField& listeners, api::ClusterLayout& layout) 
         plan.reach = static_cast<api::ListenerReach>(field.choice(reaches));
     if (const auto field = listeners["client_certificates"])
         plan.certificate = static_cast<api::ClientCertificate>(field.choice(client_certificate_modes));
+    if (listeners["plaintext"]) return;
+
+    if (plan.certificate != api::ClientCertificate::none && !plan.tls)
+        listeners["client_certificates"].fail("this key needs the TLS listener. Add tls: true.");
+    apply_plaintext_default(plan);
 }
 
 void read_network_rules(const DocumentField& rules, api::ClusterLayout& layout) {
@@ -193,6 +198,10 @@ void write_feature_settings(const api::FeatureSettings& settings, DocumentNode& 
 }
 
 } // namespace
+
+void apply_plaintext_default(api::ListenerPlan& plan) {
+    if (plan.tls || plan.authenticates()) plan.plaintext = false;
+}
 
 DocumentField::Words layout_keys() {
     DocumentField::Words keys{"name",          "preset",    "azs",          "listeners",

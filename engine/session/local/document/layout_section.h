@@ -15,4 +15,7 @@ DocumentField::Words layout_keys();
 std::optional<api::ClusterLayout> read_layout_section(const DocumentField& root);
 void write_layout_section(const api::ClusterLayout& layout, DocumentNode& root);
 
+/// Applies the default of a document that does not name `listeners.plaintext`: any other listener closes it.
+void apply_plaintext_default(api::ListenerPlan& plan);
+
 } // namespace local

@@ -54,7 +54,7 @@ void warn_of_overridden_restrictions(const ClusterContext& cluster) {
         cluster.options.adapt_defaults(*declared);
 
     std::set<std::string> restricted = named_keys(*text);
-    restricted.insert("listeners.plaintext"); // In a container, authentication closes it without that key.
+    restricted.insert("listeners.plaintext"); // A secured listener closes it without that key.
 
     std::vector<std::string> keys = widened_keys(*declared, cluster.layout);
     std::erase_if(keys, [&](const std::string& key) { return !restricted.contains(key); });

@@ -32,8 +32,10 @@ void enable_needed_features(const DocumentField& root, const api::ClusterResourc
                             api::ClusterLayout& layout) {
     for (const ResourceSection& section : resource_sections())
         if (section.adapt_layout) section.adapt_layout(root, resources, layout);
-    if (declares_iam(resources) && !layout.listeners.iam)
+    if (declares_iam(resources) && !layout.listeners.iam) {
         layout.listeners.iam = layout.listeners.in_cluster_tls = true;
+        if (!root["listeners"]["plaintext"]) apply_plaintext_default(layout.listeners);
+    }
 
     if (layout.tiered_storage) return;
     api::follow_tiered_topics(layout, resources);

@@ -1,6 +1,7 @@
 #include "session/local/topology/layout_merge.h"
 
 #include "io/net/network_rules.h"
+#include "session/local/document/layout_section.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_plan.h"
 
@@ -151,6 +152,11 @@ base::Result<api::ClusterLayout> apply_edit(const api::ClusterLayout& current, c
                 "Undo the edit, or also set those keys in the file. Nothing was changed.",
                 fmt::join(kept, ", "), merged.error().detail));
     }
+
+    // A file that has lost its secured listeners does not open plaintext beside one that was set at run time.
+    const bool names_plaintext = edit.after.listeners.tls || edit.after.listeners.authenticates() ||
+                                 edit.added_keys.contains("listeners.plaintext");
+    if (!current.listeners.plaintext && !names_plaintext) apply_plaintext_default(merged->listeners);
 
     merged->azs = merge_brokers(current, edit);
     if (current.network_rules && edit.before.network_rules && edit.after.network_rules) {

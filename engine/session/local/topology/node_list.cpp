@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "platform/posix_disk.h"
 #include "platform/private_files.h"
+#include "session/local/document/layout_section.h"
 #include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
 
@@ -82,6 +83,10 @@ NodeList read(const json::value& from) {
         list.document_file = json::value_to<std::string>(*file);
     if (const json::value* keys = from.as_object().if_contains("document_keys"))
         for (const json::value& key : keys->as_array()) list.document_keys.emplace(key.as_string());
+
+    // The stored document spells out its defaults. One that differs from today's is no edit of the file.
+    if (list.document && !list.document_keys.empty() && !list.document_keys.contains("listeners.plaintext"))
+        apply_plaintext_default(list.document->listeners);
     return list;
 }
 
