@@ -12,6 +12,7 @@
 #include "features/scenarios/files/scenario_loader.h"
 #include "platform/descriptor.h"
 #include "session/local/control/control_socket.h"
+#include "session/local/security/enforced_settings.h"
 #include "session/local/topology/iam_section.h"
 
 #include <algorithm>
@@ -324,6 +325,8 @@ int validate_document(const Invocation& call) {
             std::cerr << "Warning: " << ignored << '\n';
         if (const auto fits = local::check_local_resources(document->resources, *document->layout); !fits)
             return report_failure(printable(fits.error().detail));
+        if (const auto enforced = local::check_security_enforced(*document->layout); !enforced)
+            return report_failure(printable(enforced.error().detail));
     }
 
     if (const auto scenario = scenarios::load_scenario(call.arguments[0], validate_step_command); !scenario)

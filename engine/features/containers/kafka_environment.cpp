@@ -3,6 +3,7 @@
 #include "api/documents/ineffective_configs.h"
 #include "base/text.h"
 #include "kafka/metadata/configs/configs.h"
+#include "kafka/metadata/configs/security_rules.h"
 #include "session/contexts/jaas.h"
 #include "session/local/topology/node_plan.h"
 
@@ -21,33 +22,6 @@ constexpr const char* bitnami_mechanisms = "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512";
 
 std::vector<std::string> lower_case_items(std::string_view list) {
     return setting_items(base::lower_case(list));
-}
-
-/// Returns why a security setting cannot be honoured, and what to do instead, or "" if it can.
-std::string_view unsupported_security(std::string_view key, std::string_view value, bool may_encrypt) {
-    if (may_encrypt && (key.starts_with("ssl.keystore.") || key.starts_with("ssl.truststore."))) {
-        return "Riparium reads no key store or trust store, and issues its own certificates. Remove these. "
-               "Then let clients trust its CA, or run 'ripariumctl certificate import'.";
-    }
-    if (may_encrypt && (key == "ssl.cipher.suites" ||
-                        (key == "ssl.enabled.protocols" && value.find("TLSv1.2") == value.npos)))
-        return "Riparium accepts TLS 1.2 and 1.3 with its own cipher suites. Remove this restriction.";
-    if (key == "sasl.enabled.mechanisms" && value.find("GSSAPI") != value.npos)
-        return "Riparium has no Kerberos. Use PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER.";
-
-    constexpr std::string_view plugins[] = {"authorizer.class.name",
-                                            "principal.builder.class",
-                                            "sasl.server.callback.handler.class",
-                                            "sasl.oauthbearer.jwt.validator.class",
-                                            "ssl.engine.factory.class",
-                                            "create.topic.policy.class.name",
-                                            "alter.config.policy.class.name"};
-    const bool is_standard = value.starts_with("org.apache.kafka.") || value.starts_with("kafka.security.");
-    if (std::ranges::count(plugins, key) > 0 && !is_standard) {
-        return "Riparium loads no Java plug-ins, so it cannot check clients this way. Use Kafka's own class, "
-               "or none.";
-    }
-    return "";
 }
 
 /// Whether the key is a security setting that Kafka applies to such a listener.
@@ -359,6 +333,8 @@ private:
                 read_users(setting.source, contexts::parse_jaas(setting.value));
             else if (listener && secures_listener(name, listener->kind))
                 overrides[name].emplace(listener, setting);
+            else if (!listener && !config_.plan && !metadata::unenforced_security(key, setting.value).empty())
+                fail(setting.source, "The cluster has no such listener. Remove the listener's prefix.");
             else
                 ignored_.insert(setting.source);
         }
@@ -381,6 +357,17 @@ private:
         return Setting{std::string(*definition->default_value), image_variable_of(key)};
     }
 
+    /// Unlike the brokers, this class applies ssl.client.auth, the users of JAAS, and an authorizer's
+    /// default.
+    static std::string_view unsupported_security(std::string_view key, std::string_view value,
+                                                 metadata::EnforcedSecurity enforced) {
+        if (key == "sasl.jaas.config" && value.find(".PlainLoginModule") != value.npos) return "";
+
+        enforced.client_auth = "required";
+        enforced.has_acl_default = true;
+        return metadata::unenforced_security(key, value, enforced);
+    }
+
     /// Riparium's listeners share their security settings, so all must have the same value in Kafka.
     void share_setting(const std::string& key, const ListenerOverrides& overrides) {
         std::vector<Setting> used;
@@ -393,8 +380,9 @@ private:
             fallback && std::ranges::any_of(config_.listeners, lacks_override))
             used.push_back(*fallback);
 
+        // The JWKS may be merged later, so read_security() checks for it.
         const auto is_refused = [&](const Setting& it) {
-            return !unsupported_security(key, it.value, true).empty();
+            return !unsupported_security(key, it.value, {.has_jwks = true}).empty();
         };
         const auto refused = std::ranges::find_if(used, is_refused);
         settings_[key] = refused == used.end() ? used.front() : *refused;
@@ -411,7 +399,13 @@ private:
     void read_users(const std::string& source, const base::Result<contexts::JaasConfig>& module) {
         constexpr std::string_view prefix = "user_";
         if (!module) fail(source, module.error().detail);
-        if (!module->login_module.ends_with(".PlainLoginModule")) return;
+        if (!module->login_module.ends_with(".PlainLoginModule")) {
+            for (const auto& [option, value] : module->options) {
+                const std::string_view reason = metadata::unenforced_security("sasl.jaas.config", option);
+                if (!reason.empty()) fail(source, std::string(reason));
+            }
+            return;
+        }
 
         std::map<std::string, std::string> users;
         for (const auto& [option, password] : module->options)
@@ -508,9 +502,12 @@ private:
 
     /// Names all such settings in one error.
     void refuse_unsupported_security(bool may_encrypt) const {
+        const metadata::EnforcedSecurity enforced{
+            .encrypts = may_encrypt, .has_jwks = settings_.contains("sasl.oauthbearer.jwks.endpoint.url")};
+
         std::map<std::string_view, std::vector<std::string>> sources_by_reason;
         for (const auto& [key, setting] : settings_) {
-            if (const std::string_view reason = unsupported_security(key, setting.value, may_encrypt);
+            if (const std::string_view reason = unsupported_security(key, setting.value, enforced);
                 !reason.empty())
                 sources_by_reason[reason].push_back(setting.source);
         }

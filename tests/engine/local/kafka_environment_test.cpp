@@ -96,6 +96,10 @@ private slots:
             {"listeners=SSL://:1 ssl.keystore.key=a ssl.truststore.type=b",
              "refused ssl.keystore.key, ssl.truststore"},
             {"KAFKA_AUTHORIZER_CLASS_NAME=com.example.Opa", "refused KAFKA_AUTHORIZER"},
+            {"max.connections.per.ip.overrides=a:0", "refused max.connections.per.ip.overrides"},
+            {two_sasl + "listener.name.in.oauthbearer.sasl.server.callback.handler.class="
+                        "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler",
+             "Unsigned tokens would be accepted"},
             {"controller.quorum.voters=1@a:1,2@b:1", "evidence [controller.quorum"},
             {"process.roles=broker controller.quorum.voters=1@a:1", "evidence []"},
             {"process.roles=broker controller.quorum.voters=1@10.0.0.1:1", "evidence [process.roles"},

@@ -1,4 +1,5 @@
 // IncrementalAlterConfigs and AlterConfigs. The checks run in Kafka's order.
+#include "kafka/metadata/configs/security_rules.h"
 #include "kafka/metadata/configs/tiered_configs.h"
 #include "kafka/metadata/controller/controller.h"
 #include "kafka/metadata/kafka_release.h"
@@ -164,6 +165,19 @@ Decision<Response> alter_each(const Request& request, Alter alter) {
     return decision;
 }
 
+/// Only changed values are checked, so that a stored one does not block other updates.
+base::Result<> check_enforced(const ClusterImage::Configs& wanted, const ClusterImage::Configs* present) {
+    for (const auto& [key, value] : wanted) {
+        if (present && present->contains(key) && present->find(key)->second == value) continue;
+
+        if (const std::string_view reason = unenforced_security(key, value); !reason.empty()) {
+            return base::Error{ErrorCode::invalid_config,
+                               fmt::format("{} cannot be enforced. {}", key, reason)};
+        }
+    }
+    return {};
+}
+
 /// Checks the configs of one node, or the cluster's defaults if the resource has no name.
 base::Result<> check_broker_resource(const ClusterImage& image, const StaticConfig& static_config,
                                      const ConfigResource& resource, const ClusterImage::Configs& wanted) {
@@ -183,7 +197,9 @@ base::Result<> check_broker_resource(const ClusterImage& image, const StaticConf
 
     if (const auto ok = check_min_isr(image, resource, wanted); !ok) return ok;
     const ConfigLayers before = config_layers(image, node, static_config);
-    return validate_dynamic_broker_configs(wanted, before, !resource.name.empty());
+    if (const auto ok = validate_dynamic_broker_configs(wanted, before, !resource.name.empty()); !ok)
+        return ok;
+    return check_enforced(wanted, resource.name.empty() ? before.dynamic_default : before.dynamic_broker);
 }
 
 } // namespace

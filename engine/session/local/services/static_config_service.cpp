@@ -7,6 +7,7 @@
 #include "kafka/metadata/configs/configs.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/security/cluster_approvals.h"
+#include "session/local/security/enforced_settings.h"
 
 namespace local {
 
@@ -40,6 +41,7 @@ base::Result<> validate_static_settings(const api::ClusterLayout& layout) {
     const auto valid =
         metadata::validate_static_broker_configs({layout.broker_config.begin(), layout.broker_config.end()});
     if (!valid) return valid;
+    if (auto enforced = check_security_enforced(layout); !enforced) return enforced;
     if (const auto problem = api::tiered_storage_problem(layout))
         return base::Error(base::ErrorCategory::invalid_config, problem->message);
 

@@ -1,5 +1,6 @@
 #include "session/local/topology/node_planner.h"
 
+#include "session/local/security/enforced_settings.h"
 #include "session/local/tiered/store_lifecycle.h"
 #include "session/local/topology/layout_merge.h"
 
@@ -58,6 +59,7 @@ base::Result<> NodePlanner::load() {
     if (!stored) return stored.error();
 
     if (cluster_.options.override_layout) cluster_.options.override_layout(stored->layout);
+    if (auto enforced = check_security_enforced(stored->layout); !enforced) return enforced;
     if (!folder.temporary())
         if (auto kept = reconcile_remote_store(folder.path(), stored->layout); !kept) return kept;
     if (const auto problems = api::problems_of(stored->layout); !problems.empty()) {
