@@ -529,10 +529,22 @@ private slots:
                         u": docker, web.");
     }
 
-    void no_listener_opens_unless_denying_by_default_has_succeeded() {
+    void plaintext_closes_before_its_load_generators_are_denied() {
         SecurityPageFixture rig;
         ui::AccessPage page(*rig.cluster);
         for (const QString& name : {u"listener.2"_s, u"applyListeners"_s})
+            named<QAbstractButton>(page, name)->click();
+        VERIFY_EMPTY(rig.sent<api::AlterConfig>());
+
+        rig.answer(rig.sent<api::SwitchListeners>().at(0).first, api::Done{});
+        const api::AlterConfig change = rig.sent<api::AlterConfig>().at(0).second;
+        QCOMPARE(change.changes.at("allow.everyone.if.no.acl.found").value(), "false");
+    }
+
+    void no_listener_is_added_unless_denying_by_default_has_succeeded() {
+        SecurityPageFixture rig;
+        ui::AccessPage page(*rig.cluster);
+        for (const QString& name : {u"listener.2"_s, u"listener.0"_s, u"applyListeners"_s})
             named<QAbstractButton>(page, name)->click();
 
         const auto [request, change] = rig.sent<api::AlterConfig>().at(0);

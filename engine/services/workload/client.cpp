@@ -57,6 +57,18 @@ bool has_outdated_protocol(const GeneratorContext& context, const KafkaHandle& c
     return !target.bootstrap.empty() && !uses_protocol_of(target, client);
 }
 
+void wait_while_suspended(const GeneratorContext& context) {
+    if (context.report.row.state == api::LoadGeneratorState::running)
+        context.report.set_state(api::LoadGeneratorState::starting);
+
+    context.set_idle(true);
+    while (context.control.is_suspended() && context.control.should_run()) {
+        context.control.wait(std::chrono::milliseconds(100));
+        if (context.report.is_due()) context.report.publish();
+    }
+    context.set_idle(false);
+}
+
 bool report_fatal_error(rd_kafka_t* client, Report& report) {
     std::array<char, 512> reason;
     const rd_kafka_resp_err_t error = rd_kafka_fatal_error(client, reason.data(), reason.size());

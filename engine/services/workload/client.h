@@ -6,6 +6,7 @@
 #include "services/workload/run_control.h"
 #include "services/workload/target_cluster.h"
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -21,6 +22,7 @@ struct GeneratorContext {
     Report& report;
     Audit& audit;
     std::shared_ptr<const SharedTargetCluster> target;
+    std::function<void(bool)> set_idle; ///< Reports whether it is suspended and has closed its client.
 };
 
 using Settings = std::map<std::string, std::string>;
@@ -32,6 +34,8 @@ void follow_target(const GeneratorContext& context, KafkaHandle& client);
 /// Whether the cluster now needs another security.protocol. librdkafka cannot change it, so the caller must
 /// replace the client.
 bool has_outdated_protocol(const GeneratorContext& context, const KafkaHandle& client);
+/// Returns when the suspension ends or the generator must stop. REQUIRES: it has no client.
+void wait_while_suspended(const GeneratorContext& context);
 /// Returns false if the client has no fatal error.
 bool report_fatal_error(rd_kafka_t* client, Report& report);
 

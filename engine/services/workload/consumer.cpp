@@ -41,9 +41,13 @@ Consumer::Consumer(const api::ConsumerPlan& plan, const GeneratorContext& contex
     : plan_(plan), context_(context), control_(context.control), report_(context.report) {}
 
 void Consumer::run() {
-    if (!open()) return report_.set_state(LoadGeneratorState::failed);
-
     while (control_.should_run()) {
+        if (control_.is_suspended()) {
+            suspend();
+            continue;
+        }
+
+        if (!client_ && !open()) return report_.set_state(LoadGeneratorState::failed);
         set_paused(control_.desired_state() == DesiredState::pause);
         if (const KafkaPtr<rd_kafka_message_t> message{rd_kafka_consumer_poll(client_->get(), 50)})
             handle_message(*message);
@@ -51,7 +55,7 @@ void Consumer::run() {
         if (report_.is_due()) {
             if (has_outdated_protocol(context_, *client_)) {
                 discard_client();
-                if (!open()) return report_.set_state(LoadGeneratorState::failed);
+                continue;
             }
 
             follow_target(context_, *client_);
@@ -73,6 +77,24 @@ bool Consumer::open() {
     const auto subscribed = client_->subscribe(plan_.topics);
     if (!subscribed) report_.add_error(subscribed.error().detail);
     return subscribed.has_value();
+}
+
+/// Also commits the offsets. To the group, destroying a client without this looks like a crashed process.
+void Consumer::leave_group(const std::function<bool()>& gives_up) {
+    if (!client_) return;
+
+    const KafkaPtr<rd_kafka_queue_t> queue(rd_kafka_queue_new(client_->get()));
+    const KafkaPtr<rd_kafka_error_t> error(rd_kafka_consumer_close_queue(client_->get(), queue.get()));
+    while (!error && !rd_kafka_consumer_closed(client_->get()) && !gives_up()) {
+        if (rd_kafka_message_t* message = rd_kafka_consume_queue(queue.get(), 50))
+            rd_kafka_message_destroy(message);
+    }
+}
+
+void Consumer::suspend() {
+    leave_group([this] { return control_.killed() || !control_.is_suspended(); });
+    discard_client();
+    wait_while_suspended(context_);
 }
 
 void Consumer::discard_client() {
@@ -165,16 +187,10 @@ void Consumer::publish_progress() {
     report_.publish();
 }
 
-/// To the group, destroying a client without closing it looks like a crashed process.
 void Consumer::finish() {
     if (!control_.killed()) {
         report_.set_state(LoadGeneratorState::stopping);
-        const KafkaPtr<rd_kafka_queue_t> queue(rd_kafka_queue_new(client_->get()));
-        const KafkaPtr<rd_kafka_error_t> error(rd_kafka_consumer_close_queue(client_->get(), queue.get()));
-        while (!error && !rd_kafka_consumer_closed(client_->get()) && !control_.killed()) {
-            if (rd_kafka_message_t* message = rd_kafka_consume_queue(queue.get(), 50))
-                rd_kafka_message_destroy(message);
-        }
+        leave_group([this] { return control_.killed(); });
     }
 
     const bool killed = control_.killed();

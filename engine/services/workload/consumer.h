@@ -18,7 +18,9 @@ public:
 
 private:
     bool open();
+    void leave_group(const std::function<bool()>& gives_up);
     void discard_client();
+    void suspend();
     void on_rebalance(bool assigned, const Offsets& partitions);
     void on_assigned(rd_kafka_topic_partition_list_t& partitions);
     void set_paused(bool paused);

@@ -68,13 +68,14 @@ struct LoadGenerators::LoadGenerator {
     const api::LoadGeneratorRow row;      ///< The initial row.
     std::shared_ptr<RecordSource> source; ///< Null for a consumer.
     std::atomic<LoadGeneratorState> state = LoadGeneratorState::starting;
+    std::atomic<bool> is_idle = false; ///< It has no client, because it is suspended or has ended.
     RunControl control;
     Report report; ///< Used only by its thread.
     std::thread thread;
 };
 
-LoadGenerators::LoadGenerators(api::Feed& feed, Callback event, int niceness)
-    : feed_(feed), on_event_(std::move(event)), niceness_(niceness) {}
+LoadGenerators::LoadGenerators(api::Feed& feed, Callback event, int niceness, std::function<void()> on_idle)
+    : feed_(feed), on_event_(std::move(event)), niceness_(niceness), on_idle_(std::move(on_idle)) {}
 
 LoadGenerators::~LoadGenerators() {
     kill_all(); // Signal all of them before joining any.
@@ -86,6 +87,15 @@ void LoadGenerators::stop_all() {
 
 void LoadGenerators::kill_all() {
     for (const auto& [id, generator] : generators_) generator->control.set_desired_state(DesiredState::kill);
+}
+
+void LoadGenerators::set_suspended(bool suspended) {
+    suspended_ = suspended;
+    for (const auto& [id, generator] : generators_) generator->control.set_suspended(suspended);
+}
+
+bool LoadGenerators::are_idle() const {
+    return std::ranges::all_of(generators_, [](const auto& one) { return one.second->is_idle.load(); });
 }
 
 /// Returns `wanted`, with the first free number appended if needed.
@@ -147,14 +157,21 @@ void LoadGenerators::launch(std::int32_t id, std::string name, api::LoadGenerato
 
     LoadGenerator& one = *generator;
     one.source = std::move(source);
+    one.control.set_suspended(suspended_);
     one.thread = std::thread([this, &one] {
         platform::set_niceness(niceness_);
 
-        const GeneratorContext context{one.control, one.report, audit_, target_};
+        const auto set_idle = [this, &one](bool is_idle) {
+            one.is_idle = is_idle;
+            if (is_idle && on_idle_) on_idle_();
+        };
+
+        const GeneratorContext context{one.control, one.report, audit_, target_, set_idle};
         if (const auto* producer = std::get_if<api::ProducerPlan>(&one.row.plan))
             Producer(*producer, context, *one.source).run();
         else
             Consumer(std::get<api::ConsumerPlan>(one.row.plan), context).run();
+        set_idle(true);
     });
 }
 

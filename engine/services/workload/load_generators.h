@@ -26,7 +26,8 @@ class LoadGenerators {
 public:
     using Callback = std::function<void(api::EventBody)>;
     /// Rows go to `feed`. `niceness` applies to the generators' threads.
-    LoadGenerators(api::Feed& feed, Callback event, int niceness);
+    /// `on_idle` is called on a generator's thread when are_idle() may have become true.
+    LoadGenerators(api::Feed& feed, Callback event, int niceness, std::function<void()> on_idle = {});
     /// Kills all generators and joins their threads.
     ~LoadGenerators();
     LoadGenerators(const LoadGenerators&) = delete;
@@ -44,9 +45,17 @@ public:
     void stop_all();
     void kill_all();
 
+    /// Makes the generators deliver their records, commit, leave their groups and close their clients, until
+    /// resume().
+    void suspend() { set_suspended(true); }
+    void resume() { set_suspended(false); }
+    /// Whether no generator has a client.
+    bool are_idle() const;
+
 private:
     struct LoadGenerator;
 
+    void set_suspended(bool suspended);
     void launch(std::int32_t id, std::string name, api::LoadGeneratorPlan plan,
                 std::shared_ptr<RecordSource> source);
     std::string unique_name(const std::string& wanted, bool numbered) const;
@@ -54,11 +63,13 @@ private:
     api::Feed& feed_;
     Callback on_event_;
     int niceness_;
+    std::function<void()> on_idle_;
     /// Shared, because a librdkafka client can outlive this object.
     std::shared_ptr<SharedTargetCluster> target_ = std::make_shared<SharedTargetCluster>();
     Audit audit_;
     std::map<std::int32_t, std::unique_ptr<LoadGenerator>> generators_; ///< by id
     std::int32_t last_id_ = 0;
+    bool suspended_ = false;
 };
 
 } // namespace workload

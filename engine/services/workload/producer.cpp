@@ -59,6 +59,11 @@ Producer::Producer(const api::ProducerPlan& plan, const GeneratorContext& contex
 
 void Producer::run() {
     while (control_.should_run()) {
+        if (control_.is_suspended()) {
+            suspend();
+            continue;
+        }
+
         if (!client_ && !open()) return report_.set_state(LoadGeneratorState::failed);
         if (control_.desired_state() == DesiredState::pause)
             wait_while_paused();
@@ -285,6 +290,20 @@ void Producer::restart_client(const Error& error) {
     transaction_started_at_.reset();
 
     control_.wait(1s);
+}
+
+void Producer::suspend() {
+    if (transaction_started_at_) end_transaction();
+    const auto has_unsent = [this] { return client_ && rd_kafka_outq_len(client_->get()) > 0; };
+    while (has_unsent() && control_.is_suspended() && control_.should_run()) {
+        rd_kafka_flush(client_->get(), 100);
+        do_periodic_work();
+    }
+    if (has_unsent()) return; // The client is kept, so that each record is delivered or counted as failed.
+
+    client_.reset();
+    wait_while_suspended(context_);
+    rate_limiter_ = RateLimiter(plan_.rate, clock_.now());
 }
 
 void Producer::finish() {

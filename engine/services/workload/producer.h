@@ -34,6 +34,7 @@ private:
     void on_delivery(const rd_kafka_message_t& message);
     void record_delivery(std::int32_t partition, std::int64_t sequence, std::int64_t latency_us);
     void restart_client(const Error& error);
+    void suspend();
     void finish();
 
     bool is_transactional() const { return plan_.delivery == api::Delivery::transactional; }

@@ -25,16 +25,32 @@ public:
     }
     bool should_run() const { return desired_state() < DesiredState::stop; }
     bool killed() const { return desired_state() == DesiredState::kill; }
-    /// Sleeps for `timeout`, or until the desired state changes.
+
+    /// A suspended generator finishes its work, closes its client, and opens a new one afterwards. Unlike a
+    /// pause, this is not the user's choice, so the desired state stays.
+    void set_suspended(bool suspended) {
+        const std::lock_guard lock(mutex_);
+        suspended_ = suspended;
+        changed_.notify_all();
+    }
+    bool is_suspended() const {
+        const std::lock_guard lock(mutex_);
+        return suspended_;
+    }
+
+    /// Sleeps for `timeout`, or until the desired state or the suspension changes.
     void wait(base::Duration timeout) const {
         std::unique_lock lock(mutex_);
-        changed_.wait_for(lock, timeout, [this, before = desired_] { return desired_ != before; });
+        changed_.wait_for(lock, timeout, [this, desired = desired_, suspended = suspended_] {
+            return desired_ != desired || suspended_ != suspended;
+        });
     }
 
 private:
     mutable std::mutex mutex_;
     mutable std::condition_variable changed_;
     DesiredState desired_ = DesiredState::run;
+    bool suspended_ = false;
 };
 
 } // namespace workload

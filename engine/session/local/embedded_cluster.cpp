@@ -69,11 +69,11 @@ struct EmbeddedCluster::Services {
     LogCleanupService log_cleanup{cluster};
     RecoveryService recovery{cluster, encryption, faults};
     TopologyService topology{cluster, approvals, admin, faults, security};
-    RollingRestartService restarts{cluster, {approvals, encryption, account, security, faults}};
+    WorkloadService workload{cluster, security};
+    RollingRestartService restarts{cluster, {approvals, encryption, account, security, faults, workload}};
     StaticConfigService static_config{cluster, restarts};
     TieredStorageService tiered_storage{cluster, approvals, restarts};
     RemoteSegmentsService remote_segments{cluster};
-    WorkloadService workload{cluster, security};
     DefaultPortService default_port{cluster};
     AccessService access{cluster, account};
     FeatureHost features{{cluster, approvals, account, security, local_admin}};

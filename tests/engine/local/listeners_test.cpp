@@ -233,25 +233,36 @@ private slots:
         QVERIFY(watch.wait_for([&] { return watch.topics["orders"].records == 1; }));
     }
 
-    void load_generators_follow_the_cluster_from_plaintext_to_tls() {
-        local::EmbeddedCluster session(*api::preset("single"), options("generators"));
+    void load_generators_follow_the_cluster_to_tls_and_back_without_a_failure() {
+        local::EmbeddedCluster session(*api::preset("ha"), options("generators"));
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        VERIFY_HOLDS(watch.ask(create(topic("orders", 1))), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 3))), api::Done);
 
-        const api::ProducerPlan producer{.topic = "orders", .rate = 50};
-        const api::ConsumerPlan consumer{.group = "billing", .topics = {"orders"}, .session_ms = 6000};
+        const api::ProducerPlan producer{.topic = "orders", .rate = 200};
+        api::ProducerPlan transactional = producer;
+        transactional.delivery = api::Delivery::transactional;
+        // A member that has not left would hold its partitions for longer than the test waits.
+        const api::ConsumerPlan consumer{.group = "billing", .topics = {"orders"}, .session_ms = 600'000};
         VERIFY_HOLDS(watch.ask(api::StartLoadGenerators{"shop", producer}), api::Done);
+        VERIFY_HOLDS(watch.ask(api::StartLoadGenerators{"till", transactional}), api::Done);
         VERIFY_HOLDS(watch.ask(api::StartLoadGenerators{"billing", consumer}), api::Done);
-        QVERIFY(watch.wait_for([&] { return watch.applications[1].acknowledged > 0; }));
 
-        VERIFY_HOLDS(watch.ask(api::SwitchListeners{{.plaintext = false, .scram = true}}), api::Done);
+        auto& rows = watch.applications;
+        QVERIFY(watch.wait_for([&] { return rows[2].acknowledged > 0 && rows[3].read > 0; }));
 
-        // The margin covers the records since the producer's last report.
-        const std::int64_t before = watch.applications[1].acknowledged + 100;
-        QVERIFY(watch.wait_for([&] {
-            return watch.applications[1].acknowledged > before && watch.applications[2].read > before;
-        }));
+        for (const api::ListenerPlan& plan : {api::ListenerPlan{.plaintext = false, .scram = true}, {}}) {
+            VERIFY_HOLDS(watch.ask(api::SwitchListeners{plan}), api::Done);
+
+            // The margin covers the records since the last reports.
+            const std::int64_t plain = rows[1].sent + 200, committed = rows[2].sent + 200;
+            QVERIFY(watch.wait_for([&] {
+                return rows[1].acknowledged > plain && rows[2].acknowledged > committed &&
+                       rows[3].read > plain + committed;
+            }));
+        }
+        QCOMPARE(rows[1].failed + rows[2].failed, 0);
+        QCOMPARE(rows[3].missing + rows[3].read_again, 0);
 
         for (const api::Event& event : watch.events) {
             const auto* refused = std::get_if<api::AccessRefused>(&event.body);

@@ -1,5 +1,7 @@
 #include "session/local/services/rolling_restart_service.h"
 
+#include "session/local/security/enforced_settings.h"
+#include "session/local/services/workload_service.h"
 #include "session/local/topology/document.h"
 
 #include <algorithm>
@@ -170,6 +172,8 @@ void RollingRestartService::apply(api::RequestId request_id, api::ClusterLayout 
     router::Responder& responder = cluster_.responder;
     if (const auto problems = api::problems_of(wanted); !problems.empty())
         return responder.fail(request_id, ErrorCategory::invalid_argument, problems[0].message);
+    if (const auto enforced = check_security_enforced(wanted); !enforced)
+        return responder.respond(request_id, enforced);
     if (const auto possible = check_can_apply(); !possible) return responder.respond(request_id, possible);
     if (const auto approved = services_.approvals.check_advertised(wanted); !approved)
         return responder.respond(request_id, approved);
@@ -186,6 +190,7 @@ void RollingRestartService::apply(api::RequestId request_id, api::ClusterLayout 
                                      wanted.broker_config != cluster_.layout.broker_config ||
                                      wanted.tiered_storage != cluster_.layout.tiered_storage ||
                                      std::ranges::any_of(fleet.controllers(), &NodeHost::outdated_config);
+    const bool affects_generators = wanted.listeners.plaintext != cluster_.layout.listeners.plaintext;
 
     std::swap(cluster_.layout, wanted);
     std::swap(cluster_.plan, *plan);
@@ -206,9 +211,14 @@ void RollingRestartService::apply(api::RequestId request_id, api::ClusterLayout 
     if (affects_controllers)
         for (const node::Config& node : cluster_.plan.controllers) fleet.reconfigure(node);
 
-    const api::RequestId restart =
-        responder.request_with_callback([this](const api::ResponseBody& outcome) { finish(outcome); });
-    restart_controllers(affects_controllers ? 0 : cluster_.plan.controllers.size(),
+    if (!affects_generators) return restart_nodes(affects_controllers);
+    services_.workload.suspend([this, affects_controllers] { restart_nodes(affects_controllers); });
+}
+
+void RollingRestartService::restart_nodes(bool with_controllers) {
+    const api::RequestId restart = cluster_.responder.request_with_callback(
+        [this](const api::ResponseBody& outcome) { finish(outcome); });
+    restart_controllers(with_controllers ? 0 : cluster_.plan.controllers.size(),
                         [this, restart](const base::Result<>& result) {
                             if (!result || !maintenance_) return cluster_.responder.respond(restart, result);
                             maintenance_->begin(restart, api::StartMaintenance());
@@ -270,7 +280,10 @@ void RollingRestartService::restart_controllers(std::size_t first, NodeHost::Don
 
 void RollingRestartService::finish(const api::ResponseBody& outcome) {
     const auto request_id = std::exchange(pending_change_, {});
-    if (cluster_.row.state == api::ClusterState::running) update_outdated_nodes();
+    if (cluster_.row.state == api::ClusterState::running) {
+        update_outdated_nodes();
+        services_.workload.resume();
+    }
     if (!request_id) return;
 
     const auto* failed = outcome.get_if<api::Failed>();

@@ -9,6 +9,8 @@
 
 namespace local {
 
+class WorkloadService;
+
 class RollingRestartService final : public ClusterService {
 public:
     struct Dependencies {
@@ -17,6 +19,7 @@ public:
         AccountService& account;
         SecurityService& security;
         FaultService& faults;
+        WorkloadService& workload;
     };
     RollingRestartService(ClusterContext& cluster, Dependencies services)
         : cluster_(cluster), services_(services) {}
@@ -41,6 +44,7 @@ private:
     base::Result<NodePlan> plan_for(const api::ClusterLayout& wanted, const std::string& public_host);
     /// Calls `done` when the cluster is healthy, or with an error when the restart or the cluster is stopped.
     void await_healthy(NodeHost::Done done);
+    void restart_nodes(bool with_controllers);
     void restart_controllers(std::size_t first, NodeHost::Done done);
     void finish(const api::ResponseBody& outcome);
     void update_outdated_nodes();

@@ -11,7 +11,7 @@ WorkloadService::WorkloadService(ClusterContext& cluster, SecurityService& secur
     : cluster_(cluster), security_(security),
       load_generators_(
           cluster.feed, [&cluster](api::EventBody event) { cluster.state.event(std::move(event)); },
-          cluster.options.load_generator_niceness) {}
+          cluster.options.load_generator_niceness, [&cluster] { cluster.waits.notify(); }) {}
 
 void WorkloadService::register_commands(router::CommandRouter& router) {
     const router::SchemaFetcher schemas{router, cluster_.responder};
@@ -29,6 +29,19 @@ void WorkloadService::register_commands(router::CommandRouter& router) {
     router.add_immediate<api::ControlLoadGenerator>({}, [this](const api::ControlLoadGenerator& command) {
         return load_generators_.apply_control(command);
     });
+}
+
+void WorkloadService::suspend(std::function<void()> done) {
+    constexpr auto drain_timeout = std::chrono::seconds(10);
+
+    load_generators_.suspend();
+    cluster_.waits.until([this] { return load_generators_.are_idle(); }, drain_timeout,
+                         [done = std::move(done)](bool) { done(); });
+}
+
+void WorkloadService::resume() {
+    update_client_config();
+    load_generators_.resume();
 }
 
 /// Load generators use the plaintext listener. Without one they use the inter-broker listener, with the

@@ -98,8 +98,12 @@ std::vector<api::Command> accessChangeCommands(const AccessSettings& before, con
     defaultAccess.changes["allow.everyone.if.no.acl.found"] = after.deniesByDefault ? "false" : "true";
     if (after.plan == before.plan) return {defaultAccess};
 
-    // Between the two restarts, access is denied by default.
-    if (after.deniesByDefault) return {defaultAccess, listeners};
+    // Between the two restarts, access is denied by default, unless anonymous clients had the same reach.
+    // Load generators are such clients until plaintext closes, so denying first would fail their writes.
+    const bool replacesPlaintext = before.plan.plaintext && !after.plan.plaintext &&
+                                   after.plan.reach == before.plan.reach &&
+                                   after.plan.reach != api::ListenerReach::network;
+    if (after.deniesByDefault && !replacesPlaintext) return {defaultAccess, listeners};
     return {listeners, defaultAccess};
 }
 
