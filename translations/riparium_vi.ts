@@ -11605,6 +11605,18 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Copy the newest records of each topic</source>
         <translation>Sao chép các bản ghi mới nhất của mỗi topic</translation>
     </message>
+    <message>
+        <source>Master key</source>
+        <translation>Khóa chính</translation>
+    </message>
+    <message>
+        <source>The clone is encrypted like the original. A missing key file is created.</source>
+        <translation>Bản sao được mã hóa như bản gốc. Tệp khóa sẽ được tạo nếu chưa có.</translation>
+    </message>
+    <message>
+        <source>Enter the full path of a key file in an existing folder.</source>
+        <translation>Nhập đường dẫn đầy đủ của một tệp khóa trong một thư mục đã có.</translation>
+    </message>
 </context>
 <context>
     <name>ui::CloneJob</name>

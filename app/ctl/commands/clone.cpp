@@ -83,11 +83,12 @@ base::Result<> check_records_readable(BlockingSession& source) {
 /// Starts the clone once, which creates its resources, and stops it again.
 base::Result<ClonedRecords> populate_clone(const std::filesystem::path& file,
                                            const api::ClusterLayout& layout, const api::ClusterRef& source,
-                                           const api::CopyOptions& copy) {
+                                           const api::CopyOptions& copy, const std::string& master_key) {
     base::log::start(base::log::Level::error);
     local::EmbeddedOptions options;
     options.document = file;
     options.data_dir = local::default_data_dir(file);
+    options.master_key = master_key;
 
     std::optional<ProgressLine> line(std::in_place);
     line->update("Creating the cluster");
@@ -118,9 +119,18 @@ int clone_cluster(const Invocation& call) {
         }
     }
 
-    BlockingSession session(selection_of(*source), BlockingSession::Rows::without, std::chrono::minutes(10));
+    const ClusterSelection selection = selection_of(*source);
+    const auto rows = selection.context ? BlockingSession::Rows::without : BlockingSession::Rows::with;
+    BlockingSession session(selection, rows, std::chrono::minutes(10));
     const auto dump = session.request<api::ResourcesResponse>(api::DumpResources{});
     if (!dump) return report_failure(printable(fmt::format("{}: {}", *from, dump.error().detail)));
+
+    const std::string master_key = call.value("--master-key").value_or("");
+    if (session.rows().cluster.security.at_rest && master_key.empty()) {
+        return report_failure(printable(fmt::format(
+            "{} is encrypted at rest, so its clone must be too. Add --master-key FILE. No clone was created.",
+            *from)));
+    }
 
     auto complete = api::check_complete(*dump, api::DumpUse::clone);
     if (complete && *records > 0) complete = check_records_readable(session);
@@ -145,7 +155,7 @@ int clone_cluster(const Invocation& call) {
     copy.newest_records = topics.empty() ? 0 : *records;
     copy.masks = call.values("--mask");
     copy.kept_fields = call.values("--keep");
-    const auto copied = populate_clone(file, *clone.document.layout, *source, copy);
+    const auto copied = populate_clone(file, *clone.document.layout, *source, copy, master_key);
     if (!copied || is_copy_interrupted()) {
         const std::string cause = is_copy_interrupted() ? "Interrupted." : printable(copied.error().detail);
         const bool removed = local::delete_cluster_files(file, data_dir).has_value();
@@ -156,9 +166,10 @@ int clone_cluster(const Invocation& call) {
 
     const std::string left_out =
         copied->left_out > 0 ? ", and left out " + pluralize(copied->left_out, "record") : "";
-    return report_done(fmt::format("Cloned {} and {}{}. Start the cluster with: ripariumctl serve {}",
+    const std::string key_option = master_key.empty() ? "" : " --master-key " + master_key;
+    return report_done(fmt::format("Cloned {} and {}{}. Start the cluster with: ripariumctl serve {}{}",
                                    pluralize(std::ssize(topics), "topic"),
-                                   pluralize(copied->copied, "record"), left_out, file.string()));
+                                   pluralize(copied->copied, "record"), left_out, file.string(), key_option));
 }
 
 } // namespace
@@ -173,6 +184,9 @@ Commands clone_commands() {
          {{"--from", "CLUSTER",
            "The cluster to clone: a context, a data folder or the name of a running cluster"},
           {"--records", "N", "Also copy the newest N records of each topic"},
+          {"--master-key", "FILE",
+           "Encrypt the clone with the master key in this file (created if missing). "
+           "Required if the source is an encrypted local cluster"},
           {"--keep", "FIELD",
            "Keep only this field of the records, "
            "and replace all others with pseudonyms (recommended for production data)",

@@ -12,6 +12,10 @@ namespace api {
 void add_unread_part(ResourcesResponse& dump, DumpGap::Part part, const base::Error& error,
                      std::string message);
 
+/// An entry of ResourcesResponse::broker_config that no broker reports. It is present if the dump was read
+/// over TLS or with a login.
+inline constexpr const char* secured_dump_key = "riparium.dump.secured";
+
 enum class DumpUse { document, clone };
 
 /// Fails with `unavailable` if the dump has a gap that matters for this use.

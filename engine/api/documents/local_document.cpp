@@ -1,9 +1,11 @@
 // The functions of resource_diff.h that fit any cluster into the limits of a local one.
 
+#include "api/documents/dump_gaps.h"
 #include "api/documents/pipeline_specs.h"
 #include "api/documents/resource_diff.h"
 #include "api/rows/remote_store.h"
 #include "api/rows/schema_registry_row.h"
+#include "base/text.h"
 
 #include <algorithm>
 #include <fmt/ranges.h>
@@ -117,6 +119,34 @@ void fit_brokers(ClusterLayout& layout, std::vector<std::string>& notes) {
                                 local_broker_id_limit));
 }
 
+constexpr const char* acl_default_key = "allow.everyone.if.no.acl.found";
+
+/// An external cluster does not tell all of its access settings, so each unknown one gets the stricter value.
+/// Removes those that it has used from `settings`.
+void restrict_like_external(const ResourcesResponse& dump, std::map<std::string, std::string>& settings,
+                            ClusterLayout& layout, std::vector<std::string>& notes) {
+    const bool is_secured = settings.erase(secured_dump_key) > 0;
+    if (is_secured) {
+        layout.listeners = {.plaintext = false, .scram = true, .in_cluster_tls = true};
+        notes.emplace_back("The original is secured, so clients need a SCRAM login. Create one with "
+                           "'ripariumctl user create'.");
+    }
+
+    if (auto users = settings.extract("super.users"); users && !users.mapped().empty())
+        layout.broker_config.insert(std::move(users));
+
+    const bool has_acls = dump.resources.acls && !dump.resources.acls->empty();
+    const auto reported = settings.extract(acl_default_key);
+    const bool denies = reported ? base::lower_case(reported.mapped()) != "true" : is_secured || has_acls;
+    if (denies) {
+        layout.broker_config[acl_default_key] = "false";
+        notes.emplace_back("Clients can do only what an ACL allows.");
+    }
+
+    // It gives the owner access that no ACL can deny.
+    if (denies || has_acls) layout.listeners.in_cluster_tls = true;
+}
+
 ClusterLayout closest_layout(const ResourcesResponse& dump, const std::string& name,
                              std::vector<std::string>& notes) {
     ClusterLayout layout = dump.layout.value_or(ClusterLayout());
@@ -127,14 +157,16 @@ ClusterLayout closest_layout(const ResourcesResponse& dump, const std::string& n
     layout.listeners.reach = ListenerReach::machine;
     layout.broker_config.erase("custom.advertised.listeners");
 
+    std::map<std::string, std::string> settings = dump.broker_config;
     if (!dump.layout) {
         layout.azs = local_azs(dump.azs, notes);
         fit_brokers(layout, notes);
+        restrict_like_external(dump, settings, layout, notes);
     }
     follow_tiered_topics(layout, dump.resources);
 
     std::vector<std::string_view> omitted;
-    for (const auto& setting : dump.broker_config) {
+    for (const auto& setting : settings) {
         if (is_portable_setting(setting.first))
             layout.broker_config[setting.first] = setting.second;
         else if (setting.first == remote_storage_system_key && setting.second == "true")
@@ -283,12 +315,6 @@ LocalDocument clone_of(const ResourcesResponse& dump, const std::string& name) {
                               "use the original's functions and buckets.");
     }
     for (const PipelineSection& section : pipeline_sections) (resources.*section.list).reset();
-
-    if (!dump.layout && resources.acls && !resources.acls->empty()) {
-        layout.broker_config["super.users"] = "User:ANONYMOUS";
-        clone.notes.push_back("Plaintext clients are super users, so that the ACLs do not lock them out. To "
-                              "enforce the ACLs for them, remove super.users from the cluster file.");
-    }
     return clone;
 }
 

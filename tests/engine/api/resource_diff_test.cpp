@@ -60,6 +60,15 @@ private slots:
                  StepKind::update);
         QCOMPARE(api::compare_resources(with_topic(10, 3), fewer).at(0).action, StepKind::update);
     }
+    void the_clone_of_a_cluster_that_hides_its_acl_default_denies() {
+        api::ResourcesResponse dump;
+        dump.resources = with_topic(1, 1);
+        VERIFY_EMPTY(api::clone_of(dump, "open").document.layout->broker_config);
+
+        dump.resources.acls.emplace(1);
+        const std::map<std::string, std::string> denying{{"allow.everyone.if.no.acl.found", "false"}};
+        QCOMPARE(api::clone_of(dump, "guarded").document.layout->broker_config, denying);
+    }
     void a_large_foreign_cluster_is_fitted_into_a_valid_layout() {
         api::ResourcesResponse dump;
         for (int rack = 0; rack < 8; ++rack) {

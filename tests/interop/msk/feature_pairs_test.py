@@ -161,6 +161,7 @@ class FeaturePairs(unittest.TestCase):
     def clone(self):
         self.shop.await_offloading()
         document = self.shop.folder / 'clone.yaml'
+        key = '--master-key', str(self.shop.folder / 'clone.key')
         ripariumctl(
             'cluster',
             'clone',
@@ -169,9 +170,10 @@ class FeaturePairs(unittest.TestCase):
             document,
             '--records',
             1000,
+            *key,
             env=as_application(),
         )
-        clone = Server(str(document))
+        clone = Server(str(document), *key)
         clone.ready_seconds = TIMEOUT
         with clone:
             self.assert_has_only_the_data(clone)

@@ -151,6 +151,27 @@ private slots:
                                          timeoutMs);
         QTRY_COMPARE_GE_WITH_TIMEOUT(recordsIn(*target, "orders"), 20, timeoutMs);
     }
+    void the_clone_of_an_encrypted_cluster_needs_a_key_and_is_encrypted() {
+        ui::ClusterContext* vault =
+            window_->openDocument(write(u"vault.yaml"_s, "name: vault\npreset: single\n"), false);
+        QVERIFY(vault);
+        const QString key = settings_->dir().filePath(u"vault.key"_s);
+        vault->bridge().submit(api::UseMasterKey{{key.toStdString(), {}}, {}});
+        QTRY_VERIFY_WITH_TIMEOUT(vault->bridge().cluster().security.at_rest, timeoutMs);
+        vault->start();
+        QTRY_VERIFY_WITH_TIMEOUT(vault->isRunning(), timeoutMs);
+
+        vault->run(u"migration.clone"_s);
+        part<QLineEdit>("folder")->setText(settings_->dir().filePath(u"vault-clone"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(!part<QLabel>("contents")->text().isEmpty(), timeoutMs);
+        QVERIFY(!part<QAbstractButton>("clone")->isEnabled());
+
+        part<QLineEdit>("masterKey")->setText(key);
+        QVERIFY(press("clone"));
+        QTRY_COMPARE_WITH_TIMEOUT(window_->currentCluster()->name(), u"vault-clone"_s, timeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(window_->currentCluster()->isRunning(), timeoutMs);
+        QVERIFY(window_->currentCluster()->bridge().cluster().security.at_rest);
+    }
     void cleanupTestCase() {
         window_.reset();
         settings_.reset();

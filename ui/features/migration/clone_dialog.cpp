@@ -71,10 +71,11 @@ QWidget* CloneDialog::makeForm() {
     FormLayout& rows = addForm(page);
     name_ = withName(rows.addLine(tr("Name")), "name");
     folder_ = withName(rows.addPath(tr("Data folder"), FormLayout::Path::folder), "folder");
+    if (source_.bridge().cluster().security.at_rest) addMasterKeyField(rows);
 
     copyRecords_ = withName(rows.addCheck(tr("Copy the newest records of each topic")), "copyRecords");
     records_ = withName(rows.addNumber(tr("Records per topic"), {1, 100'000'000}, 1000), "records");
-    rows.setHint(records_, tr("The records are stored on this computer, unencrypted."));
+    if (!masterKey_) rows.setHint(records_, tr("The records are stored on this computer, unencrypted."));
     keptFields_ = addKeptFieldsField(rows);
     masks_ = addMasksField(rows);
 
@@ -98,6 +99,18 @@ QWidget* CloneDialog::makeForm() {
     });
 
     return page;
+}
+
+void CloneDialog::addMasterKeyField(FormLayout& rows) {
+    masterKey_ = withName(rows.addPath(tr("Master key"), FormLayout::Path::file), "masterKey");
+    rows.setHint(masterKey_, tr("The clone is encrypted like the original. A missing key file is created."));
+
+    rows.addRule(masterKey_, [this] {
+        const QFileInfo file(expandUserPath(masterKey_->text()));
+        return file.isAbsolute() && !file.isDir() && file.dir().exists()
+                   ? QString()
+                   : tr("Enter the full path of a key file in an existing folder.");
+    });
 }
 
 void CloneDialog::read() {
@@ -159,6 +172,7 @@ void CloneDialog::start() {
                              source_.reference(),
                              topicPatterns_,
                              std::nullopt};
+        if (masterKey_) request.masterKey = expandUserPath(masterKey_->text());
         if (copyRecords_->isChecked()) {
             request.newestRecords = records_->value();
             request.keptFields = fieldNamesOf(*keptFields_);

@@ -24,6 +24,7 @@ private:
     void showDump(const api::ResourcesResponse& dump);
     api::ClusterLayout cloneLayout() const;
     QString documentPath() const;
+    void addMasterKeyField(FormLayout& rows);
     void start();
     void showJob();
     QString stepText() const;
@@ -39,6 +40,7 @@ private:
     QWidget* form_ = nullptr;
     QLineEdit* name_ = nullptr;
     QLineEdit* folder_ = nullptr;
+    QLineEdit* masterKey_ = nullptr; ///< Null unless the source is encrypted at rest.
     QCheckBox* copyRecords_ = nullptr;
     QSpinBox* records_ = nullptr;
     QLineEdit* keptFields_ = nullptr;

@@ -1,5 +1,6 @@
 #include "ui/features/migration/clone_job.h"
 
+#include "api/commands/security_commands.h"
 #include "api/rows/schema_registry_row.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/style/format.h"
@@ -32,7 +33,7 @@ void CloneJob::runStep() {
     case Step::create:
         return create();
     case Step::start:
-        if (!clone_->isActive()) return clone_->start();
+        if (!clone_->isActive()) return start();
         return onCloneChanged();
     case Step::apply:
         return apply();
@@ -71,6 +72,18 @@ void CloneJob::create() {
     });
 
     advance();
+}
+
+void CloneJob::start() {
+    if (request_.masterKey.isEmpty()) return clone_->start();
+
+    clone_->bridge().submit(api::UseMasterKey{{request_.masterKey.toStdString(), {}}, {}}, this,
+                            [this](const api::ResponseBody& response) {
+                                if (!running_ || !clone_) return;
+                                const auto* failed = response.get_if<api::Failed>();
+                                if (!failed) return clone_->start();
+                                end(tr("The local cluster did not start: %1").arg(failureMessage(*failed)));
+                            });
 }
 
 void CloneJob::onCloneChanged() {

@@ -16,6 +16,7 @@ struct CloneRequest {
     std::vector<std::string> topicPatterns;
     std::optional<std::int64_t> newestRecords; ///< Per topic. Unset to copy no records.
     std::vector<std::string> masks{}, keptFields{};
+    QString masterKey{}; ///< The key file that encrypts the clone. It is created if missing. Empty for none.
 };
 
 class CloneJob : public QObject {
@@ -46,6 +47,7 @@ private:
     void advance();
     void end(const QString& failure);
     void create();
+    void start();
     void onCloneChanged();
     void apply();
     void copy();

@@ -319,6 +319,10 @@ Awaitable<base::Result<api::ResourcesResponse>> dump_resources(client::ClusterCl
         api::add_unread_part(dump, api::DumpGap::Part::resources, config.error(),
                              "The brokers' configuration cannot be read: " + config.error().detail);
     }
+
+    const client::ConnectionOptions& connection = client.options().connection;
+    if (connection.tls || connection.login || connection.login_provider)
+        dump.broker_config[api::secured_dump_key] = "true";
     co_return dump;
 }
 
