@@ -7,6 +7,7 @@
 #include "features/scenarios/files/scenario_loader.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/approval_scan.h"
+#include "session/local/security/approval_text.h"
 #include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
 
@@ -76,7 +77,7 @@ int approval_list(const Invocation& call) {
                            {"approved", status.approved},
                            {"kind", approval_kind(status)},
                            {"folder", status.approval.folder},
-                           {"value", status.approval.value}});
+                           {"value", local::masked_value(status.approval)}});
         }
         return print_json(all);
     }

@@ -47,6 +47,32 @@ class Approvals(unittest.TestCase):
         self.data, self.outside = self.root / 'demo.data', self.root / 'outside'
         self.outside.mkdir()
 
+    def test_the_list_masks_credentials_but_no_host_or_command(self):
+        token = 'Zq81LmT0c4Vw7Yb2Nd5Rk9Xa'
+        actions = (
+            ('--webhook', 'http://ann:hunter2@127.0.0.1:1/hook', 'http://ann:********@127.0.0.1:1/hook'),
+            (
+                '--webhook',
+                'http://127.0.0.1:1/a?b=c&token=hunter2',
+                'http://127.0.0.1:1/a?b=c&token=********',
+            ),
+            ('--webhook', f'http://127.0.0.1:1/services/{token}', 'http://127.0.0.1:1/services/********'),
+            ('--webhook', 'http://127.0.0.1:1#@localhost/', 'http://127.0.0.1:1#@localhost/'),
+            ('--command', 'echo http://ann:hunter2@localhost', 'echo http://ann:********@localhost'),
+            ('--command', 'echo http://ann:$(id)@localhost', 'echo http://ann:$(id)@localhost'),
+            ('--command', 'TOKEN= true', 'TOKEN= true'),
+        )
+        with Server('--preset', 'single', '--data-dir', str(self.data)) as server:
+            for number, (option, value, _) in enumerate(actions):
+                never = '--metric', 'ActiveControllerCount', '--above', '5'
+                server.ctl('alarm', 'create', f'a{number}', *never, option, value)
+            self.assertNotIn('hunter2', server.ctl('alarm', 'list', '-o', 'json'))
+
+        listed = json.loads(run_cli('approval', 'list', self.data, '-o', 'json').stdout)
+        self.assertEqual({item['value'] for item in listed}, {shown for _, _, shown in actions})
+        for command in ['list'], ['revoke'], ['grant', '--yes']:
+            self.assertNotIn('hunter2', run_cli('approval', *command, self.data).stdout)
+
     def webhook(self):
         """Returns a URL and the list of the requests that it has received."""
         received = []

@@ -7,6 +7,7 @@
 #include "app/ctl/table.h"
 #include "aws/gateway/account_folder.h"
 #include "base/shell.h"
+#include "session/local/security/approval_text.h"
 
 #include <fmt/format.h>
 
@@ -57,7 +58,8 @@ int function_list(const Invocation& call) {
 
     base::JsonArray json;
     Table table{"NAME", "STATE", "TIMEOUT", "TARGET"};
-    for (const aws::riparium::LocalFunction& function : *listed->functions) {
+    for (aws::riparium::LocalFunction function : *listed->functions) {
+        function.url = local::masked_url(*function.url);
         json.push_back(base::to_json(function));
         table.row({*function.name, *function.approved ? "approved" : "blocked",
                    fmt::format("{}s", *function.timeout_seconds), *function.command + *function.url});

@@ -7,13 +7,22 @@
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/service.h"
+#include "base/secrets/secrets.h"
 #include "base/times.h"
+#include "session/local/security/approval_text.h"
 
 #include <algorithm>
 #include <fmt/ranges.h>
 
 namespace gateway {
 namespace {
+
+bool may_hold_secret(const JsonObject& function) {
+    const std::string url = text_at(function, "url"), command = text_at(function, "command");
+    const auto is_literal = [](std::string_view credential) { return !credential.starts_with('$'); };
+    return url.find('?') != std::string::npos || local::masked_url(url) != url ||
+           std::ranges::any_of(base::embedded_credentials(command), is_literal);
+}
 
 using DeclaredType = api::ResourceType;
 using DeclaredAction = api::ResourceChange::Action;
@@ -188,11 +197,11 @@ api::ResourcesResponse DeclaredPipelines::dump() const {
             JsonObject declaration = existing.declaration;
             if (const std::string url = text_at(declaration, declared_registry); !url.empty())
                 make_at(declaration, declared_registry) = api::with_address_placeholder(cluster_, url);
-            if (text_at(declaration, "url").find_first_of("@?") == std::string::npos) {
+            if (!may_hold_secret(declaration)) {
                 specs.push_back(api::pipeline_spec(section.type, declaration));
             } else {
                 response.warnings.push_back(
-                    fmt::format("Function {} was left out, because its URL may hold "
+                    fmt::format("Function {} was left out, because its URL or command may hold "
                                 "a secret. Add it with 'ripariumctl aws function create'.",
                                 key.second));
             }

@@ -5,6 +5,7 @@
 #include "platform/files.h"
 #include "platform/posix_disk.h"
 #include "platform/private_files.h"
+#include "session/local/security/approval_text.h"
 #include "session/local/topology/address_registry.h"
 
 #include <algorithm>
@@ -106,8 +107,9 @@ bool ApprovalStore::contains(const api::Approval& approval) const {
 
 api::ApprovalStatus ApprovalStore::status_of(api::Approval approval) const {
     const bool approved = contains(approval);
-    const std::string shown =
-        approval.kind == api::ApprovalKind::symlink ? approval.folder + '/' + approval.value : approval.value;
+    const std::string shown = approval.kind == api::ApprovalKind::symlink
+                                  ? approval.folder + '/' + approval.value
+                                  : masked_value(approval);
     return {std::move(approval), approved, fmt::format("{:?}", shown)};
 }
 
