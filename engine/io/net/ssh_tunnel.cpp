@@ -6,6 +6,7 @@
 #include "platform/descriptor.h"
 #include "platform/files.h"
 #include "platform/peers.h"
+#include "platform/private_files.h"
 #include "platform/process.h"
 #include "platform/process_group.h"
 
@@ -41,13 +42,21 @@ std::string ssh_destination(const std::string& host) {
     return host.find(':') == host.npos ? host : "ssh://" + host;
 }
 
-/// These options override the user's configuration. Nobody could answer a prompt, and a shared or
-/// backgrounded connection would outlive this process.
-platform::CommandLine ssh_command(const std::string& host, const std::string& socket) {
-    return {{"ssh", "-N", "-D", socket, "-oBatchMode=yes", "-oStrictHostKeyChecking=yes",
-             "-oControlPath=none", "-oForkAfterAuthentication=no", "-oExitOnForwardFailure=no",
-             "-oLogLevel=ERROR", "-oConnectTimeout=15", "-oServerAliveInterval=5", "-oServerAliveCountMax=3",
-             "--", ssh_destination(host)},
+/// The first value of an option wins, so these override the user's configuration. They are in a file, because
+/// ssh passes -F on to the ssh of each ProxyJump host, but not -o. Nobody could answer a prompt, and a shared
+/// or backgrounded connection would outlive this process.
+constexpr std::string_view ssh_config = "BatchMode yes\n"
+                                        "StrictHostKeyChecking yes\n"
+                                        "ControlPath none\n"
+                                        "ForkAfterAuthentication no\n"
+                                        "Include ~/.ssh/config\n"
+                                        "Include /etc/ssh/ssh_config\n";
+
+platform::CommandLine ssh_command(const std::string& host, const std::string& config,
+                                  const std::string& socket) {
+    return {{"ssh", "-F", config, "-N", "-D", socket, "-oExitOnForwardFailure=no", "-oLogLevel=ERROR",
+             "-oConnectTimeout=15", "-oServerAliveInterval=5", "-oServerAliveCountMax=3", "--",
+             ssh_destination(host)},
             platform::current_environment(),
             {}};
 }
@@ -66,7 +75,11 @@ public:
         if (!platform::create_unique_folder(folder)) return ssh_error("cannot create a folder in /tmp");
 
         folder_ = folder;
-        return group_.start(ssh_command(host, socket()), {.merge_output = true, .temporary_folder = folder_});
+        const std::string config = folder_ / "config";
+        if (auto written = platform::write_private_file(config, ssh_config); !written) return written;
+
+        return group_.start(ssh_command(host, config, socket()),
+                            {.merge_output = true, .temporary_folder = folder_});
     }
 
     std::string socket() const { return folder_ / "socks"; }
@@ -85,6 +98,10 @@ public:
 
         const bool is_late = std::chrono::steady_clock::now() > deadline_ && !is_ready();
         if (!code) return is_late ? std::optional<std::string>("the login timed out") : std::nullopt;
+
+        // After a jump host has failed, the last line only says that the connection was closed.
+        constexpr const char* unknown_key = "Host key verification failed";
+        if (output_.find(unknown_key) != std::string::npos) return unknown_key;
 
         std::string line(base::trimmed(output_));
         line.erase(0, line.rfind('\n') + 1);

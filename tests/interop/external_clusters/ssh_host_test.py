@@ -39,15 +39,16 @@ class SshHost(unittest.TestCase):
             f'HostKey {folder}/host\nAuthorizedKeysFile {folder}/user.pub\nStrictModes no\nUsePAM yes\n'
         )
         (folder / 'known_hosts').write_text('bastion ' + (folder / 'host.pub').read_text())
-        (folder / 'config').write_text(
+        (folder / '.ssh').mkdir()
+        (folder / '.ssh/config').write_text(
+            'Host inner\nProxyJump root@bastion\nHost *\n'
             f'IdentityFile {folder}/user\nUserKnownHostsFile {folder}/known_hosts\nStrictHostKeyChecking no\n'
             f'ProxyCommand nsenter --net --target {self.server.pid} /usr/sbin/sshd -i -f '
             f'{folder}/sshd_config\n'
         )
 
-        # ssh finds ~/.ssh through the password database, so only an option gives it another configuration.
         (folder / 'ssh').write_text(
-            f'#!/bin/sh\necho $$ > {folder}/pid\nexec /usr/bin/ssh -F {folder}/config "$@"\n'
+            f'#!/bin/sh\necho $$ > {folder}/pid\nHOME={folder} exec /usr/bin/ssh "$@"\n'
         )
         (folder / 'ssh').chmod(0o755)
         self.enterContext(mock.patch.dict(os.environ, PATH=f'{folder}:{os.environ["PATH"]}'))
@@ -62,7 +63,7 @@ class SshHost(unittest.TestCase):
             'root@bastion:22',
             '--read-write',
         )
-        self.addCleanup(run_cli, 'context', 'delete', 'private')
+        self.addCleanup(run_cli, 'context', 'delete', 'private', '--yes')
 
     def ctl(self, line, **options):
         return run_cli(*line.split(), '--context', 'private', **options)
@@ -128,6 +129,14 @@ class SshHost(unittest.TestCase):
         for known in '', 'bastion ' + (self.folder / 'user.pub').read_text():
             (self.folder / 'known_hosts').write_text(known)
             self.assertIn('Host key verification failed', self.ctl('topic list', code=1).stderr)
+
+    def test_the_key_of_a_jump_host_must_be_known_too(self):
+        run_cli('context', 'set', 'private', '--ssh-host', 'root@inner')
+        known = 'inner ' + (self.folder / 'host.pub').read_text()
+        (self.folder / 'known_hosts').write_text(known)
+
+        self.assertIn('Host key verification failed', self.ctl('topic list', code=1).stderr)
+        self.assertEqual((self.folder / 'known_hosts').read_text(), known)
 
 
 if __name__ == '__main__':
