@@ -113,6 +113,31 @@ void import_terraform_acl(Imported& imported, std::string_view label, int line, 
         imported.warn(line, fmt::format("{} is incomplete: the ACL was left out.", label));
 }
 
+/// Stands for a KMS key that the template computes. Any key but the default one encrypts the cluster.
+constexpr const char* computed_key = "alias/imported";
+
+/// Counts the values that are neither objects nor arrays. A null pointer has none.
+std::size_t count_scalars(const Json* value) {
+    if (!value) return 0;
+    if (!value->is_structured()) return 1;
+
+    std::size_t count = 0;
+    if (const JsonObject* members = value->if_object()) {
+        for (const auto& member : *members) count += count_scalars(&member.value());
+    } else {
+        for (const Json& item : value->get_array()) count += count_scalars(&item);
+    }
+    return count;
+}
+
+bool requires_login(const JsonObject& authentication) {
+    const auto is_true = [&](std::string_view path) {
+        return base::flag_at(authentication, path) || text_at(authentication, path) == "true";
+    };
+    return is_true("sasl.scram.enabled") || is_true("sasl.iam.enabled") || is_true("tls.enabled") ||
+           !base::array_at(authentication, "tls.certificateAuthorityArnList").empty();
+}
+
 /// Imports a cluster with the flat structure of version 1 of the API.
 void import_v1_cluster(Imported& imported, const JsonObject& flat, const SourceLines& lines,
                        bool serverless) {
@@ -129,13 +154,9 @@ void import_v1_cluster(Imported& imported, const JsonObject& flat, const SourceL
                                     "storageMode", "kafkaVersion"});
     if (const Json* version = base::value_at(flat, version_path)) provisioned["kafkaVersion"] = *version;
 
-    const bool has_own_key = !base::text_at(provisioned, key_path).ends_with(default_key);
-    if (provisioned.contains("encryptionInfo") &&
-        base::make_object_at(provisioned, "encryptionInfo").erase("encryptionAtRest") > 0 && has_own_key) {
-        imported.warn(
-            lines.line_of("encryptionAtRest"),
-            "The KMS key for encryption at rest was not imported, so the volumes are not encrypted.");
-    }
+    if (base::value_at(provisioned, "encryptionInfo.encryptionAtRest") &&
+        text_at(provisioned, key_path).empty())
+        base::make_at(provisioned, key_path) = computed_key;
     base::make_object_at(provisioned, "brokerNodeGroupInfo")
         .erase("connectivityInfo"); // An import must never enable public access.
 }
@@ -212,6 +233,10 @@ std::string import_cloudformation(Imported& imported, const JsonObject& root, co
             imported.request.empty()) {
             import_v1_cluster(imported, resolve(entry.key(), properties), resources[entry.key()],
                               type != "AWS::MSK::Cluster");
+            imported.has_computed_authentication =
+                count_scalars(properties.if_contains("ClientAuthentication")) >
+                count_scalars(base::value_at(imported.request, "provisioned.clientAuthentication"));
+
             const JsonObject& arn = object_at(properties, "ConfigurationInfo.Arn");
             for (const char* function : {"Ref", "Fn::GetAtt"}) {
                 if (const auto names = base::texts_at(arn, function); !names.empty())
@@ -287,7 +312,13 @@ std::string import_terraform(Imported& imported, const JsonObject& root, const S
 
     flat["clusterName"] = text_at(cluster, "cluster_name");
     flat["tags"] = object_at(cluster, "tags");
+    if (base::value_at(written, "encryption_info.encryption_at_rest_kms_key_arn") &&
+        !base::value_at(cluster, "encryption_info.encryption_at_rest_kms_key_arn"))
+        base::make_at(flat, key_path) = computed_key;
     import_v1_cluster(imported, flat, cluster_lines, serverless);
+    imported.has_computed_authentication = base::value_at(written, "dynamic.client_authentication") ||
+                                           count_scalars(written.if_contains("client_authentication")) >
+                                               count_scalars(cluster.if_contains("client_authentication"));
 
     // "${aws_msk_configuration.main.arn}", or "main[0]"
     const auto parts =
@@ -399,6 +430,14 @@ base::Result<Imported> import_text(std::string_view text) {
         return import_error(
             "The file contains no cluster. Expected ClusterInfo, AWS::MSK::Cluster or aws_msk_cluster. "
             "For nested stacks or other resources, use `aws cloudformation deploy`.");
+    }
+
+    if (imported.has_computed_authentication && imported.request.contains("provisioned") &&
+        !requires_login(object_at(imported.request, "provisioned.clientAuthentication"))) {
+        return import_error(
+            at_line(imported.cluster_lines.line,
+                    "The cluster's client authentication is computed, and without it anyone "
+                    "could connect. Write literal values, or deploy the file with its own tool."));
     }
 
     auto settings = parse_properties(properties);

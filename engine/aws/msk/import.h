@@ -14,7 +14,8 @@ struct Imported : ExportModel {
     std::vector<std::string> warnings; ///< Warnings about what was assumed or left out, with their lines.
     SourceLines cluster_lines;
     int settings_line = 1;
-    std::map<std::string, int> topic_lines; ///< By name.
+    bool has_computed_authentication = false; ///< Some of the cluster's client authentication was left out.
+    std::map<std::string, int> topic_lines;   ///< By name.
 
     void warn(int line, std::string_view message) { warnings.push_back(at_line(line, message)); }
 };

@@ -234,14 +234,36 @@ private slots:
         }
     }
 
+    void an_import_drops_neither_authentication_nor_encryption() {
+        const std::string terraform = "resource \"aws_msk_cluster\" \"x\" {\n";
+        const std::string stack = "Resources:\n  C:\n    Type: AWS::MSK::Cluster\n    Properties:\n      ";
+
+        for (const std::string& text :
+             {terraform + "dynamic \"client_authentication\" {\n for_each = [1]\n }\n}\n",
+              terraform + "client_authentication {\n sasl {\n scram = var.scram\n }\n }\n}\n",
+              stack + "ClientAuthentication: {Sasl: {Iam: {Enabled: !If [Secure, true, false]}}}"})
+            VERIFY_FAILS_WITH(msk::import_text(text), "authentication is computed");
+        QVERIFY(msk::import_text(terraform + "client_authentication {\n sasl {\n scram = var.scram\n"
+                                             " iam = true\n }\n }\n}\n"));
+
+        for (const std::string& text :
+             {terraform + "encryption_info {\n encryption_at_rest_kms_key_arn = aws_kms_key.k.arn\n }\n}\n",
+              stack + "EncryptionInfo: {EncryptionAtRest: {DataVolumeKMSKeyId: !Ref Key}}"}) {
+            const auto imported = msk::import_text(text);
+            QVERIFY(imported);
+            QCOMPARE(base::text_at(base::object_at(imported->request, "provisioned"), msk::key_path),
+                     "alias/imported");
+        }
+    }
+
     void unsupported_terraform_blocks_are_reported() {
         const auto imported = msk::import_text(
             "resource \"aws_msk_cluster\" \"x\" {\n broker_node_group_info {\n ebs_volume_size = 55\n }\n"
-            " dynamic \"client_authentication\" {\n for_each = [1]\n }\n}\n");
+            " dynamic \"logging_info\" {\n for_each = [1]\n }\n}\n");
         QVERIFY(imported);
 
         QCOMPARE(imported->warnings.size(), 2);
-        VERIFY_ENDS_WITH(imported->warnings[0], "apply: dynamic.client_authentication (line 5).");
+        VERIFY_ENDS_WITH(imported->warnings[0], "apply: dynamic.logging_info (line 5).");
         VERIFY_STARTS_WITH(imported->warnings[1], "Line 1: Three brokers");
         QCOMPARE(base::number_at(base::object_at(imported->request, "provisioned"), msk::volume_size_path),
                  55);
@@ -267,9 +289,9 @@ private slots:
             << yaml + " C:\n  Type: AWS::MSK::Configuration\n  Properties:\n   ServerProperties: x\n"
             << "Line 9: Invalid server properties";
         QTest::newRow("JSON")
-            << QByteArray("{\"ClusterInfo\": {\n\"NumberOfBrokerNodes\": 2,\n\"EncryptionInfo\": {\n"
-                          "\"EncryptionAtRest\": {\"DataVolumeKMSKeyId\": \"k\"}}}}")
-            << "Line 4: The KMS key";
+            << QByteArray("{\"ClusterInfo\": {\n\"NumberOfBrokerNodes\": 2,\n\"BrokerNodeGroupInfo\": {\n"
+                          "\"SecurityGroups\": [\"sg-1\"]}}}")
+            << "Line 4: The security groups";
 
         QTest::newRow("HCL value") << hcl + " tags = {\n a = <<E\nx\nE\n b = var.b\n }\n}\n"
                                    << "Line 9: c: b =";
