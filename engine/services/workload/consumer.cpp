@@ -83,11 +83,15 @@ bool Consumer::open() {
 void Consumer::leave_group(const std::function<bool()>& gives_up) {
     if (!client_) return;
 
+    // The client commits each record that it hands over, also while it closes. A pause drops the fetched
+    // ones.
+    rd_kafka_pause_partitions(client_->get(), partition_list(positions_).get());
+
     const KafkaPtr<rd_kafka_queue_t> queue(rd_kafka_queue_new(client_->get()));
     const KafkaPtr<rd_kafka_error_t> error(rd_kafka_consumer_close_queue(client_->get(), queue.get()));
     while (!error && !rd_kafka_consumer_closed(client_->get()) && !gives_up()) {
-        if (rd_kafka_message_t* message = rd_kafka_consume_queue(queue.get(), 50))
-            rd_kafka_message_destroy(message);
+        const KafkaPtr<rd_kafka_message_t> message(rd_kafka_consume_queue(queue.get(), 50));
+        if (message && !message->err) handle_message(*message);
     }
 }
 
