@@ -191,8 +191,14 @@ bool confirm(const Invocation& call, const std::string& prompt, const Impacts& i
         if (!allowed || needs_typed_names(*context, impacts)) return allowed.has_value();
     }
 
-    if (call.has("--yes") || !is_interactive() || agrees(call, prompt)) return true;
-    report_failure("Cancelled. Nothing was changed.");
+    if (call.has("--yes") || agrees(call, prompt)) return true;
+    if (is_interactive()) {
+        report_failure("Cancelled. Nothing was changed.");
+        return false;
+    }
+
+    std::cerr << take_selection_line(call) << printable_lines(prompt) << '\n';
+    report_failure("Nothing was changed, because there is no terminal to confirm on. To confirm, add --yes.");
     return false;
 }
 

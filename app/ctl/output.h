@@ -48,8 +48,9 @@ Impacts impacts_for_arguments(const Invocation& call) {
     return impacts;
 }
 
-/// Prompts "`prompt` [y/N]" on a terminal, and reports a refusal. Returns true without prompting with --yes
-/// or in a script. If the selected context requires names for `impacts`, it asks for those instead.
+/// Prompts "`prompt` [y/N]" on a terminal, and reports a refusal. Without a terminal, only --yes confirms,
+/// so the command must have yes_option. If the selected context requires names for `impacts`, it asks for
+/// those instead.
 bool confirm(const Invocation& call, const std::string& prompt, const Impacts& impacts = {});
 /// Applies check_impacts() to the selected context, if any, and reports a refusal. BlockingSession checks
 /// each command itself, so call this only to refuse several commands before the first one has run.

@@ -34,7 +34,7 @@ inline constexpr Option line_output_option{"--output", "text|json",
                                            "Output format; json prints one object per line (default: text)"};
 inline constexpr Option plan_throttle_option{
     "--throttle", "RATE", "Limit each broker's copy bandwidth; 0 is unlimited (default: 50MB/s)"};
-inline constexpr Option yes_option{"--yes", "", "Do not ask for confirmation"};
+inline constexpr Option yes_option{"--yes", "", "Confirm without a question; required without a terminal"};
 /// Every command that accepts an external cluster gets this option automatically.
 inline constexpr Option confirm_option{
     "--confirm", "NAME",

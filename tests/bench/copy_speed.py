@@ -171,7 +171,7 @@ def main():
         copier = time_copier(folders, records, '--no-verify')
         verification = time_copier(folders, 0)
 
-        ctl_output(folders[1], 'topic', 'delete', TOPIC)
+        ctl_output(folders[1], 'topic', 'delete', TOPIC, '--yes')
         os.sync()
         mirror_maker = time_mirror_maker(scratch, source, target, records, options.partitions)
 

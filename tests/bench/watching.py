@@ -62,7 +62,7 @@ def turn(server, records, batch, capturing):
         )
         took = time.monotonic() - begun[0], cpu_seconds([server.pid]) - begun[1]
 
-    ctl_output(folder, 'topic', 'delete', 'bench')
+    ctl_output(folder, 'topic', 'delete', 'bench', '--yes')
     return took
 
 

@@ -199,7 +199,7 @@ private slots:
             const QString scope = target == Dialog::shift ? u"--all-topics"_s : u"--topic orders"_s;
 
             resetInWindow(ids[window], target, option.section(u' ', 1));
-            run(commandLine, u"group reset %1 %2"_s.arg(ui::qt(ids[commandLine]), option));
+            run(commandLine, u"group reset %1 --yes %2"_s.arg(ui::qt(ids[commandLine]), option));
             run(kafkaTool, u"kafka-consumer-groups --reset-offsets --execute --group %1 %2 %3"_s.arg(
                                ui::qt(ids[kafkaTool]), option, scope));
             for (const std::string& id : ids) QCOMPARE(commitsOf(id), commits);
@@ -244,7 +244,7 @@ private slots:
     void bad_input_gets_the_same_error_and_changes_nothing() {
         const std::string id = newGroup();
         const api::OffsetReset shift{api::OffsetReset::Target::shift, 1};
-        const QString reset = u"group reset %1 --shift-by 1 --topic "_s.arg(ui::qt(id));
+        const QString reset = u"group reset %1 --yes --shift-by 1 --topic "_s.arg(ui::qt(id));
         const QString toolReset =
             u"kafka-consumer-groups --reset-offsets --execute --group %1 --shift-by 1 --topic "_s.arg(
                 ui::qt(id));

@@ -111,12 +111,6 @@ int approval_change(const Invocation& call) {
     });
     if (statuses->empty()) return print("Nothing to change.\n");
 
-    // An ID identifies one exact value. "all" does not, so the user must see the list and confirm it.
-    if (grants && ids.empty() && !call.has("--yes") && !is_interactive()) {
-        return report_failure(approval_table(*statuses) +
-                              "Nothing was approved, because there is no terminal to "
-                              "confirm on. Name the IDs to approve, or add --yes.");
-    }
     if (grants && !confirm(call, approval_table(*statuses) + "Allow these actions with your user's rights?"))
         return exit_failed;
 
@@ -156,7 +150,7 @@ Commands approval_commands() {
          "`approval list` shows the IDs. "
          "An approval applies to one folder, and ends if the setting changes or the folder is replaced. "
          "It is stored in $XDG_STATE_HOME/riparium/approvals. "
-         "Network access takes effect at the next start. In a script, name the IDs or pass --yes.\n"
+         "Network access takes effect at the next start.\n"
          "  ripariumctl approval grant demo.riparium"},
 
         {"approval revoke",

@@ -248,7 +248,7 @@ Commands config_commands() {
          "Set configs",
          Target::brokers,
          config_set,
-         {rolling},
+         {rolling, yes_option},
          "RESOURCE is `topic NAME`, `group ID`, `broker ID`, `broker-logger ID` or `cluster`. With "
          "--rolling, it can be omitted.\n"
          "  ripariumctl config set topic orders retention.ms=3600000\n"
@@ -261,7 +261,7 @@ Commands config_commands() {
          "Reset configs to their defaults",
          Target::brokers,
          config_unset,
-         {rolling},
+         {rolling, yes_option},
          "  ripariumctl config unset topic orders retention.ms"},
     };
 }

@@ -103,10 +103,6 @@ int run_send_back_plan(const Invocation& call, BlockingSession& cluster, api::Se
         report_done(fmt::format("Warning: This sends {}.", pluralize(plan.tombstones(), "tombstone")));
     if (call.has("--dry-run")) return 0;
     if (plan.is_done()) return report_failure("None of the records can be sent back.");
-    if (!is_interactive() && !call.has("--yes") && !call.has("--original-topic")) {
-        return report_failure("Nothing was sent, because any producer can set these destinations. "
-                              "Name one with --original-topic, or accept all with --yes.");
-    }
     if (!confirm(call, "Send them back? Every consumer group of these topics receives them again.",
                  {plan.impact()}))
         return exit_failed;
@@ -185,7 +181,7 @@ Commands send_back_commands() {
           yes_option,
           output_option},
          "The dead-letter headers of Spring Kafka, Kafka Connect or Kafka Streams name the destination. "
-         "Only they are removed. A script needs --original-topic or --yes. "
+         "Only they are removed. Any producer can set them, so a script should pass --original-topic. "
          "The records also stay in TOPIC, so a second run sends them again. "
          "The exit code is 1 if a selected record was not sent.\n"
          "  ripariumctl topic send-back orders.DLT --all --dry-run\n"

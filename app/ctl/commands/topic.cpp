@@ -612,7 +612,8 @@ Commands topic_commands() {
          topic_alter,
          {{"--partitions", "N", "New number of partitions (can only increase)"},
           {"--config", "KEY=VALUE", "Set a topic config", true},
-          {"--delete-config", "KEY", "Reset a topic config to its default", true}},
+          {"--delete-config", "KEY", "Reset a topic config to its default", true},
+          yes_option},
          "  ripariumctl topic alter orders -p 12 -c cleanup.policy=compact"},
 
         {"topic delete",

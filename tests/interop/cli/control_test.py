@@ -137,7 +137,7 @@ class Control(unittest.TestCase):
                 {broker: now[broker] - before[broker] for broker in unused[:2] + original[1:]},
                 {unused[0]: 1, unused[1]: 1, original[1]: -1, original[2]: -1},
             )
-            self.assertEqual(ctl(self.folder, 'broker', 'delete', str(goal[0]))[:2], (0, ''))
+            self.assertEqual(ctl(self.folder, 'broker', 'delete', str(goal[0]), '--yes')[:2], (0, ''))
             self.assertNotIn(goal[0], replica_counts())
             self.assertEqual(sum(replica_counts().values()), 18)
             self.assertEqual(status(self.folder)['partitions']['under_replicated'], 0)
@@ -147,7 +147,7 @@ class Control(unittest.TestCase):
             for args in (
                 'broker create a',
                 'config set broker 2 message.max.bytes=777',
-                'broker delete 2',
+                'broker delete 2 --yes',
                 'broker create a',
             ):
                 self.assertEqual(ctl(data, *args.split())[0], 0, args)
@@ -193,7 +193,7 @@ class Control(unittest.TestCase):
             for args in (
                 'fault disk full 3',
                 'fault link set a c --loss 5% --latency 20ms',
-                'fault power-loss b',
+                'fault power-loss b --yes',
             ):
                 self.assertEqual(ctl(self.folder, *args.split())[0], 0, args)
 

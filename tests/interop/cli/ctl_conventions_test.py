@@ -106,23 +106,23 @@ class Selection(CtlTest):
                 self.assertIn('2 clusters are named', self.ctl('status -d', name, code=2).stderr)
             self.assertEqual(self.json('status -d', name)['cluster']['bootstrap'], one.bootstrap)
 
-            self.ctl('cluster delete', name, code=2)
-            self.ctl('cluster delete', self.folder / 'one', code=1)
+            self.ctl('cluster delete --yes', name, code=2)
+            self.ctl('cluster delete --yes', self.folder / 'one', code=1)
 
         self.assertEqual(self.on_terminal(f'cluster delete {self.folder / "two"}', 'n\n')[0], 1)
         self.assertIn('2 clusters are named', self.ctl('serve -d', name, code=2).stderr)
         self.assertEqual(self.states(), {'one': 'stopped', 'two': 'stopped'})
 
         (self.folder / 'two/notes.txt').touch()
-        self.assertIn('notes.txt', self.ctl('cluster delete', self.folder / 'two').stderr)
+        self.assertIn('notes.txt', self.ctl('cluster delete --yes', self.folder / 'two').stderr)
 
         with Folder() as other, contextlib.chdir(other):
             shutil.copytree(self.folder / 'one', f'{name}/staging.data')
-            self.assertIn('staging.data', self.ctl('cluster delete', name, code=2).stderr)
+            self.assertIn('staging.data', self.ctl('cluster delete --yes', name, code=2).stderr)
 
-        self.ctl('cluster rm', name)
+        self.ctl('cluster rm --yes', name)
         self.assertEqual(sorted(path.name for path in self.folder.rglob('*')), ['notes.txt', 'two'])
-        self.assertIn('There is no cluster', self.ctl('cluster delete', name, code=1).stderr)
+        self.assertIn('There is no cluster', self.ctl('cluster delete --yes', name, code=1).stderr)
 
     def test_the_only_running_cluster_is_used_and_several_are_listed(self):
         self.assertEqual(self.json('cluster list'), [])
@@ -202,7 +202,7 @@ class Selection(CtlTest):
                     for name in os.listdir(self.folder):
                         if os.path.exists(self.folder / name / 'control.sock'):
                             subprocess.run(
-                                [CTL, 'cluster', 'stop', '-d', self.folder / name],
+                                [CTL, 'cluster', 'stop', '-d', self.folder / name, '--yes'],
                                 capture_output=True,
                                 timeout=TIMEOUT,
                                 check=False,
@@ -275,7 +275,8 @@ class Selection(CtlTest):
             code, shown = self.on_terminal(f'cluster stop -d {server.ready["data_dir"]}', 'n')
             self.assertEqual((code, 'temporary' in shown), (1, True), shown)
             self.assertIn(
-                'deleted its temporary data', self.ctl('cluster stop -d', server.ready['data_dir']).stderr
+                'deleted its temporary data',
+                self.ctl('cluster stop --yes -d', server.ready['data_dir']).stderr,
             )
 
 
@@ -305,11 +306,11 @@ class OnOneCluster(CtlTest):
             record = self.json(f'consume short -n 1 {where}')
             self.assertEqual((record['partition'], record['key'], record['value']), (3, 'k', 'v'))
 
-            self.assertEqual(self.ctl(f'topic rm short {where}').stderr, 'Deleted topic short.\n')
+            self.assertEqual(self.ctl(f'topic rm short {where} --yes').stderr, 'Deleted topic short.\n')
 
     def test_destructive_commands_ask_on_a_terminal(self):
         self.ctl('topic create asked')
-        self.ctl('group reset asked -t asked --to-earliest')
+        self.ctl('group reset asked -t asked --to-earliest --yes')
         self.ctl('user create asked')
         self.ctl('acl allow --principal asked --operation read -g other')
 
@@ -342,7 +343,7 @@ class OnOneCluster(CtlTest):
         self.ctl('topic create kept')
         code, shown = self.on_terminal('topic delete kept', 'n', stderr=subprocess.DEVNULL)
         self.assertEqual((code, '[y/N]' in shown), (1, True), shown)
-        self.ctl('topic delete kept')
+        self.ctl('topic delete kept --yes')
 
     def test_group_reset_takes_single_partitions_and_a_dry_run_changes_nothing(self):
         def offsets():
@@ -351,7 +352,7 @@ class OnOneCluster(CtlTest):
         self.ctl('topic create orders:3')
         for partition in range(3):
             self.ctl(f'produce orders -p {partition}', stdin='x\n' * 5)
-        self.ctl('group reset billing -t orders --to-latest')
+        self.ctl('group reset billing -t orders --to-latest --yes')
 
         done = self.ctl('group reset billing -t orders:0,2 --to-earliest --dry-run -o json')
         self.assertEqual(
@@ -361,17 +362,17 @@ class OnOneCluster(CtlTest):
         self.assertIn('Dry run', done.stderr)
         self.assertEqual(offsets(), [5, 5, 5])
 
-        self.ctl('group reset billing -t orders:0,2 --to-earliest')
+        self.ctl('group reset billing -t orders:0,2 --to-earliest --yes')
         self.assertEqual(offsets(), [0, 5, 0])
 
-        self.ctl('group reset billing -t orders -p 1 --shift-by -2 -b', self.server.bootstrap)
+        self.ctl('group reset --yes billing -t orders -p 1 --shift-by -2 -b', self.server.bootstrap)
         self.assertEqual(offsets(), [0, 3, 0])
 
         self.assertIn(
-            'no partition 3', self.ctl('group reset billing -t orders:1,3 --to-latest', code=1).stderr
+            'no partition 3', self.ctl('group reset billing -t orders:1,3 --to-latest --yes', code=1).stderr
         )
         for scope, code in ('-t orders:', 1), ('-t orders:x', 1), ('-p 1', 2):
-            self.ctl(f'group reset billing {scope} --to-latest', code=code)
+            self.ctl(f'group reset billing {scope} --to-latest --yes', code=code)
         self.assertEqual(offsets(), [0, 3, 0])
 
     def test_a_static_config_needs_rolling(self):

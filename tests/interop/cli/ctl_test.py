@@ -42,7 +42,7 @@ class Ctl(unittest.TestCase):
     def topic(self, *settings):
         name = re.sub(r'\W', '-', self.id().split('.')[-1])[:60]
         self.ctl('topic', 'create', name, *settings)
-        self.addCleanup(self.ctl, 'topic', 'delete', name, '--if-exists')
+        self.addCleanup(self.ctl, 'topic', 'delete', name, '--if-exists', '--yes')
         return name
 
     def test_topics_are_created_described_altered_and_deleted(self):
@@ -90,12 +90,12 @@ class Ctl(unittest.TestCase):
                 (len(two['partition_details']), two['config']), (4, {'cleanup.policy': 'compact'})
             )
 
-            self.ctl('topic', 'delete', 'one', 'two', where=where)
+            self.ctl('topic', 'delete', 'one', 'two', '--yes', where=where)
             self.assertNotIn('one', self.text('topic', 'list', '--names').split())
 
     def test_a_topic_argument_can_include_partitions_and_replicas(self):
         self.ctl('topic', 'create', 'shaped:5:2')
-        self.addCleanup(self.ctl, 'topic', 'delete', 'shaped')
+        self.addCleanup(self.ctl, 'topic', 'delete', 'shaped', '--yes')
         shown = self.text('topic', 'describe', 'shaped')
         self.assertIn('shaped: 5 partitions, 2 replicas each, at most 0 records, in sync', shown)
         self.assertEqual(len(re.findall(r'(?m)^ +\d +\d +\d,\d +\d,\d +0 +0$', shown)), 5, shown)
@@ -124,7 +124,7 @@ class Ctl(unittest.TestCase):
                 self.assertIn(message, error)
 
         self.ctl('topic', 'create', name, '--if-not-exists')
-        self.ctl('topic', 'delete', 'nobody', '--if-exists')
+        self.ctl('topic', 'delete', 'nobody', '--if-exists', '--yes')
 
     def test_an_unreachable_address_fails_quickly(self):
         error = self.ctl('topic', 'list', '--bootstrap-server', '127.0.0.1:1', code=1, where=())
@@ -205,7 +205,7 @@ class Ctl(unittest.TestCase):
 
             places = self.text('consume', name, '--format', '%k %p\\n').splitlines()
             self.assertEqual((len(places), len(set(places))), (100, 50), ours)
-            self.ctl('topic', 'delete', name)
+            self.ctl('topic', 'delete', name, '--yes')
 
     def test_binary_records_round_trip_unchanged(self):
         name = self.topic()
@@ -217,7 +217,7 @@ class Ctl(unittest.TestCase):
 
         copy = name + '-copy'
         self.ctl('topic', 'create', copy)
-        self.addCleanup(self.ctl, 'topic', 'delete', copy)
+        self.addCleanup(self.ctl, 'topic', 'delete', copy, '--yes')
         lines = self.ctl('consume', name, '-o', 'json')
         self.ctl('produce', copy, '--json', stdin=lines)
         original, copied = (
@@ -307,7 +307,7 @@ class Ctl(unittest.TestCase):
 
         packed = name[:50] + '-packed'
         self.ctl('topic', 'create', packed)
-        self.addCleanup(self.ctl, 'topic', 'delete', packed)
+        self.addCleanup(self.ctl, 'topic', 'delete', packed, '--yes')
         self.ctl('produce', packed, '--whole', '--key', '\x01', stdin=b'\x81\xa1n\x05')
 
         self.assertEqual(

@@ -94,8 +94,8 @@ class AnyCluster:
         )
         self.assertIn('reassignment_stuck', self.problems())
 
-        self.assertIn('add --all', self.ctl('reassign cancel', code=1).stderr)
-        self.ctl('reassign cancel --all')
+        self.assertIn('add --all', self.ctl('reassign cancel --yes', code=1).stderr)
+        self.ctl('reassign cancel --all --yes')
         until_equal(lambda: self.assignments('orders'), [[1, 2]])
 
     def test_a_move_is_not_rolled_back_while_only_a_new_replica_has_all_records(self):
@@ -107,7 +107,7 @@ class AnyCluster:
 
         self.server.ctl('fault', 'broker', 'stop', 2)
         until_equal(lambda: self.partitions('orders')[0]['isr'], [5])
-        self.assertIn('records could be lost', self.ctl('reassign cancel orders 0', code=1).stderr)
+        self.assertIn('records could be lost', self.ctl('reassign cancel orders 0 --yes', code=1).stderr)
         self.assertIn(5, self.assignments('orders')[0])
 
 
@@ -178,7 +178,7 @@ class LocalCluster(AnyCluster, plan_case.PlanTest):
         self.server.start()
         self.assertIn('The last plan cannot be read', self.ctl('status').stdout)
 
-        self.ctl('reassign cancel --all')
+        self.ctl('reassign cancel --all --yes')
         until(lambda: not self.moves(), 'the move is rolled back')
         self.ctl('reassign execute - --yes', stdin=plan_file('orders', [NEW] * 3))
         self.assert_settled([NEW] * 3)
@@ -202,7 +202,7 @@ class ExternalCluster(AnyCluster, plan_case.PlanTest):
 
     def test_a_context_that_becomes_read_only_interrupts_its_plan(self):
         run_cli('context', 'create', 'guarded', *self.cluster, '--read-write')
-        self.addCleanup(run_cli, 'context', 'delete', 'guarded')
+        self.addCleanup(run_cli, 'context', 'delete', 'guarded', '--yes')
         self.cluster = '--context', 'guarded'
         process = self.start_slow_plan()
 
@@ -213,7 +213,7 @@ class ExternalCluster(AnyCluster, plan_case.PlanTest):
 
         run_cli('context', 'set', 'guarded', '--read-write', '--production')
         self.assertIn('--confirm guarded', self.ctl('reassign resume', code=1).stderr)
-        self.ctl('reassign cancel')
+        self.ctl('reassign cancel --yes')
         self.assert_settled([OLD] * 3)
 
 

@@ -93,7 +93,7 @@ class InterruptedReassignments(unittest.TestCase):
         self.assertIn('No changes', self.server.ctl('apply', '-f', document, '--prune', '--yes'))
         self.assertTrue(self.is_throttled())
 
-        self.server.ctl('reassign', 'cancel')
+        self.server.ctl('reassign', 'cancel', '--yes')
         until(lambda: not self.is_throttled(), 'the throttle is removed')
 
 

@@ -123,7 +123,7 @@ class Trace(unittest.TestCase):
             'the topic is internal', self.server.ctl('topic', 'send-back', 'jobs.dlq', '--all', '--dry-run')
         )
         self.assertIn(
-            '--original-topic',
+            'add --yes',
             run_cli('topic', 'send-back', 'jobs.dlq', '--all', '--data-dir', self.data_dir, code=1).stderr,
         )
 

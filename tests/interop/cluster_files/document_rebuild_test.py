@@ -14,7 +14,9 @@ from harness.waiting import until
 
 class Rebuilding(DocumentTest):
     def apply(self, document, *options, code=0):
-        done = self.ctl('apply', '-f', self.write('a.json', document), *self.cluster, *options, code=code)
+        done = self.ctl(
+            'apply', '-f', self.write('a.json', document), '--yes', *self.cluster, *options, code=code
+        )
         return done.stdout + done.stderr
 
     def test_pipelines_are_rebuilt_in_another_account_and_a_command_waits_for_approval(self):
@@ -53,7 +55,7 @@ class Rebuilding(DocumentTest):
         self.write('dump.yaml', self.ctl('dump', '-d', first.data_dir('shop')).stdout)
         self.ctl('apply', '-f', 'dump.yaml', '--dry-run', *self.cluster)
         self.assertEqual(second.call_raw('DescribePipelines')['pipelines'], [])
-        self.assertIn('approval grant', self.ctl('apply', '-f', 'dump.yaml', *self.cluster).stdout)
+        self.assertIn('approval grant', self.ctl('apply', '-f', 'dump.yaml', '--yes', *self.cluster).stdout)
         self.ctl('cluster', 'compare', first.data_dir('shop'), second.data_dir('shop'))
 
         self.ctl('produce', 't', *self.cluster, stdin='{"n": 1}\n')
@@ -110,7 +112,7 @@ class Rebuilding(DocumentTest):
         self.assertIn('No changes', self.apply(rows(2, 1, 3)))
         self.assertEqual(self.values('s', *self.cluster), list('12389'))
 
-        server.ctl('topic', 'delete', 's')
+        server.ctl('topic', 'delete', 's', '--yes')
         server.ctl('topic', 'create', 's:1')
         server.ctl('produce', 's', stdin='1\n')  # As if the topic was copied.
         self.assertRegex(self.apply(rows(1, 2)), r'Skipped INSERT VALUES\n.*\n.*VALUES \(1\)')

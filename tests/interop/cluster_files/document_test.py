@@ -386,13 +386,13 @@ class Applying(DocumentTest):
             self.ctl('apply', '-f', 'a.json', '--dry-run', *self.cluster).stdout,
         )
         self.assertEqual(self.apply(document)[0], created)
-        self.assertEqual(self.apply(document, '--prune')[0], [])
+        self.assertEqual(self.apply(document, '--prune', '--yes')[0], [])
         for form in 'yaml', 'json':
             text = self.ctl('dump', '-o', form, *self.cluster).stdout
             self.assertIn('"true"', text)
             self.assertIn(
                 'No changes',
-                self.ctl('apply', '-f', self.write('dump', text), '--prune', *self.cluster).stdout,
+                self.ctl('apply', '-f', self.write('dump', text), '--prune', *self.cluster, '--yes').stdout,
             )
 
         rejected = {
@@ -402,7 +402,7 @@ class Applying(DocumentTest):
                 {'name': 'a', 'config': {'retention.ms': 'x'}},
             ]
         }
-        _, error = self.apply(rejected, '--prune', code=1)
+        _, error = self.apply(rejected, '--prune', '--yes', code=1)
         self.assertRegex(error, r'a.json:\d+: topics\[1\].replication_factor: ')
         self.assertRegex(error, r'a.json:\d+: topics\[2\].config.retention.ms: ')
         self.ctl('cluster', 'compare', 'dump', 'c.data')
@@ -414,7 +414,7 @@ class Applying(DocumentTest):
             ['~ topic a', '    ~ partitions = 1 -> 4'],
         )
         self.assertEqual(
-            self.apply(smaller, '--prune')[0],
+            self.apply(smaller, '--prune', '--yes')[0],
             ['update topic', 'delete topic', 'delete user', 'delete quota'] + ['delete acl'] * 2,
         )
         self.ctl('cluster', 'compare', 'a.json', 'c.data')
@@ -452,7 +452,7 @@ class Applying(DocumentTest):
             '-X',
             'sql.service.id=s',
         )
-        self.addCleanup(self.ctl, 'context', 'rm', 'reads')
+        self.addCleanup(self.ctl, 'context', 'rm', 'reads', '--yes')
 
         self.write(
             'a.json', {'topics': [], 'sql': [{'text': 'CREATE STREAM s (n INT); INSERT INTO s VALUES (1);'}]}

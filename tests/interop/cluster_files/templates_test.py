@@ -54,9 +54,11 @@ class Templates(DocumentTest):
             'Did you mean uuid',
             self.ctl('template', 'save', 'b', '--value', '{{uid}}', *self.cluster, code=1).stderr,
         )
-        self.assertIn('seed.template', self.ctl('template', 'delete', 'order', *self.cluster, code=1).stderr)
+        self.assertIn(
+            'seed.template', self.ctl('template', 'delete', 'order', *self.cluster, '--yes', code=1).stderr
+        )
 
-        self.ctl('template', 'delete', 'ping', *self.cluster)
+        self.ctl('template', 'delete', 'ping', *self.cluster, '--yes')
         self.assertEqual(self.file.read_text(), SHOP)
         self.assertIn('bad.yaml:7: templates[0].value', self.error(SHOP.replace('{{now}}', '{{nw}}')))
 

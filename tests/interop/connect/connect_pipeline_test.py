@@ -106,9 +106,11 @@ class PipelineTest(unittest.TestCase):
             self.until(lambda: len(self.connectors()) == 2)
 
             self.await_poison_record(0)
-            self.ctl('connector', 'offsets', 'out', '--skip')
+            self.ctl('connector', 'offsets', 'out', '--skip', '--yes')
             self.await_poison_record(2)
-            self.assertIn('would be skipped too', self.ctl('connector', 'offsets', 'out', '--skip', code=1))
+            self.assertIn(
+                'would be skipped too', self.ctl('connector', 'offsets', 'out', '--skip', '--yes', code=1)
+            )
 
             self.ctl(
                 'connector',
@@ -124,7 +126,7 @@ class PipelineTest(unittest.TestCase):
 
             self.ctl('connector', 'pause', 'out')
             self.until(lambda: self.connectors()['out']['health'] == 'paused')
-            self.ctl('connector', 'offsets', 'out', '--set', 'lines:0=3')
+            self.ctl('connector', 'offsets', 'out', '--set', 'lines:0=3', '--yes')
             self.ctl('connector', 'resume', 'out')
             self.await_ids(1, 2, 2)
 
@@ -140,7 +142,7 @@ class PipelineTest(unittest.TestCase):
             self.check_that_deleted_records_are_reported(server)
 
             self.document.write_text(self.document.read_text().replace('"partitions": 1', '"partitions": 2'))
-            self.ctl('apply', '-f', self.document, '--prune')
+            self.ctl('apply', '-f', self.document, '--prune', '--yes')
             self.until(lambda: list(self.connectors()) == ['in'])
 
     def check_that_a_recreated_topic_is_read_from_its_beginning(self):
@@ -241,7 +243,8 @@ class PipelineTest(unittest.TestCase):
         self.assertIn('connector.class', self.ctl('connector', 'create', 'a', code=2))
         for position in 'a', 'a:1', 'a=1', ':0=1', 'a:0=-1':
             self.assertIn(
-                'TOPIC:PARTITION=OFFSET', self.ctl('connector', 'offsets', 'a', '--set', position, code=2)
+                'TOPIC:PARTITION=OFFSET',
+                self.ctl('connector', 'offsets', 'a', '--set', position, '--yes', code=2),
             )
 
 

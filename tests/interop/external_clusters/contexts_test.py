@@ -40,7 +40,7 @@ class WithoutCluster(ContextTest):
         for line in ('context use', 'topic ls --context', '--context'):
             self.assertEqual(self.ctl(f'__complete {line}', '').stdout.split()[:3], ['a', 'h:1', 'local'])
 
-        self.ctl('context rm a')
+        self.ctl('context rm a --yes')
         self.assertEqual(self.json('context ls'), [])
         self.assertIn('no current one', self.ctl('context describe', code=2).stderr)
 
@@ -225,7 +225,7 @@ class WithCluster(ContextTest):
         self.add('--read-write --production')
         for line in (
             'topic create one two',
-            'group reset billing -t one --to-latest',
+            'group reset billing -t one --to-latest --yes',
             'user create bob',
             'quota set --user bob producer_byte_rate=1',
             'acl allow --principal bob --operation read -g other',
@@ -310,15 +310,15 @@ class WithCluster(ContextTest):
         self.assertEqual(state(), before)
 
         self.assertEqual(self.on_terminal('reassign live 0 1,2 --context remote', 'live')[0], 0)
-        self.addCleanup(self.ctl, 'topic rm live')
+        self.addCleanup(self.ctl, 'topic rm live --yes')
         self.assertNotEqual(state(), before)
 
     def test_a_hostile_name_reaches_neither_the_terminal_nor_the_shell(self):
         self.add('--read-write')
         self.assertIn('a?[2J?b', self.ctl('group describe --context remote', 'a\x1b[2J\x9bb', code=1).stderr)
         for group in ('evil$(id)', 'evil\nline'):
-            self.ctl('group reset -t seen --to-latest', group)
-            self.addCleanup(self.ctl, 'group rm', group)
+            self.ctl('group reset -t seen --to-latest --yes', group)
+            self.addCleanup(self.ctl, 'group rm --yes', group)
         script = '''source <("$0" completion bash); COMP_WORDS=("$0" group describe --timeout 1min --context remote evil) COMP_CWORD=7
             _ripariumctl; printf '%s\\n' "${COMPREPLY[@]}"'''
         self.assertEqual(subprocess.check_output(['bash', '-c', script, CTL], text=True), 'evil\\$\\(id\\)\n')

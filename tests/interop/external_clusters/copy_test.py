@@ -235,7 +235,7 @@ class CopyTest(unittest.TestCase):
             self.copy(topic, code=1)['error'], 'only its newest records.*Delete the topic on the target'
         )
         self.assertEqual(self.copy(topic, '--newest', 1)['records'], 1)
-        ctl_output(self.folders[1], 'topic', 'delete', topic)
+        ctl_output(self.folders[1], 'topic', 'delete', topic, '--yes')
         self.copy(topic)
         self.assert_copied(topic, 4)
 
@@ -306,11 +306,11 @@ class CopyTest(unittest.TestCase):
 
         self.write(self.source, clients.create_topic(self.source, 'recreated'), [b'first'])
         self.copy('recreated')
-        ctl_output(self.folders[0], 'topic', 'delete', 'recreated')
+        ctl_output(self.folders[0], 'topic', 'delete', 'recreated', '--yes')
         self.write(self.source, clients.create_topic(self.source, 'recreated'), [b'second', b'third'])
         self.assertIn('deleted and recreated', self.copy('recreated', code=1)['error'])
 
-        ctl_output(self.folders[1], 'topic', 'delete', 'recreated')
+        ctl_output(self.folders[1], 'topic', 'delete', 'recreated', '--yes')
         self.copy('recreated')
         self.assert_copied('recreated', 2)
 
@@ -513,7 +513,7 @@ class CopyTest(unittest.TestCase):
         self.await_records(topic, 3)
         self.assertTrue([record[2] for record in self.contents(self.target, topic)] == values)
 
-        ctl_output(self.folders[1], 'topic', 'delete', topic)
+        ctl_output(self.folders[1], 'topic', 'delete', topic, '--yes')
         clients.create_topic(self.target, topic)
         summary = copy.finish(1)
         self.assertIn('recreated on the target', summary['error'])

@@ -39,7 +39,7 @@ class ExternalCluster(ClientCommands, GroupTasks, unittest.TestCase):
             self.ctl('config', 'unset', *resource, key)
 
         self.assertIn('no.such', self.ctl('config', 'set', 'topic', 'orders', 'no.such=1', code=1))
-        self.ctl('topic', 'delete', 'orders')
+        self.ctl('topic', 'delete', 'orders', '--yes')
 
     def test_a_kip_848_group_is_described_and_reset(self):
         self.create_filled_topic('stream')
@@ -69,7 +69,7 @@ class ExternalCluster(ClientCommands, GroupTasks, unittest.TestCase):
         consumer.terminate()
         consumer.communicate(timeout=30)
 
-        self.ctl('group', 'reset', 'newer', '--shift-by', '-3')
+        self.ctl('group', 'reset', 'newer', '--shift-by', '-3', '--yes')
         self.assertRegex(self.ctl('group', 'describe', 'newer'), r'(?m)^stream +0 +7 +10 +3$')
 
 

@@ -223,12 +223,12 @@ class AgreesWithKafka:
     def test_many_groups_are_listed_and_deleted(self):
         groups = [f'many-{number}' for number in range(8)]
         for group in groups:
-            self.remote(f'group reset {group} --topic orders --to-earliest')
+            self.remote(f'group reset {group} --topic orders --to-earliest --yes')
         self.assertEqual(
             [row['lag'] for row in self.described('group list') if row['group'] in groups], [1000] * 8
         )
 
-        self.remote(f'group delete {" ".join(groups)}')
+        self.remote(f'group delete {" ".join(groups)} --yes')
         self.assertEqual([row['group'] for row in self.described('group list')], ['billing'])
 
     def test_group_configs_need_kafka_4(self):

@@ -92,7 +92,7 @@ class OperatorsOnApacheKafka(plan_case.PlanTest):
         self.kafka_tool('--execute --additional --throttle 12345')
         until_equal(lambda: self.plan()['actual_throttle'], 12345)
 
-        self.ctl('reassign cancel')
+        self.ctl('reassign cancel --yes')
         self.assertIn('rate=12345', self.rates(1))
         self.assertIn(
             'a partition that ACLs hide', self.ctl('reassign execute - --yes', stdin=plan, code=1).stderr
@@ -116,7 +116,7 @@ class OperatorsOnApacheKafka(plan_case.PlanTest):
             120,
         )
 
-        self.assertIn('below min.insync.replicas', self.ctl('reassign cancel', code=1).stderr)
+        self.assertIn('below min.insync.replicas', self.ctl('reassign cancel --yes', code=1).stderr)
         self.ctl('produce fragile', stdin='accepted')
 
         self.kafka.start(3, 4)

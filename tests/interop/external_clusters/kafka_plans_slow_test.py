@@ -74,7 +74,7 @@ class PlansOnApacheKafka(plan_case.PlanTest):
         self.await_targets('orders', plan)
 
         self.kafka.start(4)
-        until(lambda: self.ctl('reassign cancel', code=None).returncode == 0, 'the rate is removed')
+        until(lambda: self.ctl('reassign cancel --yes', code=None).returncode == 0, 'the rate is removed')
         self.await_no_throttle('orders', range(1, 5))
 
     def test_a_balance_and_a_drain_survive_the_death_of_a_broker(self):

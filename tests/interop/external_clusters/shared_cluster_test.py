@@ -46,7 +46,7 @@ class SharedCluster(plan_case.PlanTest):
         self.ctl(f'config set broker 3 {RATE}=12345')
         until_equal(lambda: (self.rate(4), self.plan()['actual_throttle']), (9000, 12345))
 
-        self.ctl('reassign cancel')
+        self.ctl('reassign cancel --yes')
         self.await_no_throttle('orders', [1, 2, 4])
         self.assertEqual(self.rate(3), 12345)
         self.assertIn('throttle on broker 3', self.ctl('reassign orders 0 4,2,3', code=1).stderr)
@@ -55,13 +55,13 @@ class SharedCluster(plan_case.PlanTest):
         process = self.start_plan()
         process.kill()
         process.wait()
-        self.on_other_machine('reassign cancel orders 0')
+        self.on_other_machine('reassign cancel orders 0 --yes')
 
         until(
             lambda: 'has left a replication throttle' in self.on_other_machine('reassign list').stdout,
             'the throttle is shown',
         )
-        self.on_other_machine('reassign cancel')
+        self.on_other_machine('reassign cancel --yes')
         self.await_no_throttle('orders', range(1, 5))
 
     def test_a_cancellation_that_would_stop_writes_is_neither_advised_nor_made(self):
@@ -73,7 +73,7 @@ class SharedCluster(plan_case.PlanTest):
 
         self.assertIn('A cancellation would stop writes', self.ctl('status').stdout)
         self.assertRegex(
-            self.ctl('reassign cancel --all', code=1).stderr, 'orders-0 .*min.insync.replicas.*broker 1'
+            self.ctl('reassign cancel --all --yes', code=1).stderr, 'orders-0 .*min.insync.replicas.*broker 1'
         )
         self.assertIn(3, self.assignments('orders')[0])
 
@@ -107,7 +107,7 @@ class SharedCluster(plan_case.PlanTest):
     def test_a_new_context_protects_its_cluster_behind_an_alias_and_when_it_is_damaged(self):
         alias = self.server.ready['default_port']
         run_cli('context', 'create', 'prod', '-b', alias)
-        self.addCleanup(run_cli, 'context', 'delete', 'prod')
+        self.addCleanup(run_cli, 'context', 'delete', 'prod', '--yes')
         create = 'topic', 'create', 'new', '-b', self.bootstrap
         self.assertIn('read-only context prod', run_cli(*create, code=1).stderr)
 
@@ -123,7 +123,7 @@ class SharedCluster(plan_case.PlanTest):
         self.ctl('topic create orders')
         run_cli('context', 'create', 'prod', '-b', first, '--schema-registry-url', 'http://127.0.0.1:1')
         run_cli('context', 'create', 'other', '-b', second, '--read-write')
-        self.addCleanup(run_cli, 'context', 'delete', 'prod', 'other')
+        self.addCleanup(run_cli, 'context', 'delete', 'prod', 'other', '--yes')
         self.assertIn(
             'read-only context prod', run_cli('topic', 'create', 'new', '-b', second, code=1).stderr
         )
@@ -152,11 +152,11 @@ class SharedCluster(plan_case.PlanTest):
         )
 
         run_cli('context', 'set', 'prod', '--read-write')
-        assert_refused('topic delete orders', 'production context prod')
+        assert_refused('topic delete orders --yes', 'production context prod')
         self.ctl('topic create new')
 
         run_cli('context', 'set', 'other', '--independent')
-        run_cli('topic', 'delete', 'orders', '--context', 'other')
+        run_cli('topic', 'delete', 'orders', '--context', 'other', '--yes')
 
 
 if __name__ == '__main__':

@@ -41,7 +41,7 @@ def any_fault(rng):
             (('fault', 'controller', 'kill', controller), ('fault', 'controller', 'start', controller)),
             (('fault', 'controller', 'freeze', controller), ('fault', 'controller', 'thaw', controller)),
             (
-                ('fault', 'power-loss', az),
+                ('fault', 'power-loss', az, '--yes'),
                 (
                     'fault',
                     'heal',

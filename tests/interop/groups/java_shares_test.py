@@ -166,10 +166,10 @@ class JavaShares(unittest.TestCase):
         member.leave()
         group.until('the last member has left', lambda: re.search(rf'{group.name} +Empty', self.ctl('list')))
 
-        self.ctl('reset', group.name, '--to-offset', '4')
+        self.ctl('reset', group.name, '--to-offset', '4', '--yes')
         self.assertRegex(self.ctl('list'), rf'(?m)^{group.name} +Empty +share +0 +{6 * PARTITIONS}$')
 
-        self.ctl('delete', group.name)
+        self.ctl('delete', group.name, '--yes')
         self.assertNotIn(group.name, self.ctl('list'))
 
     def ctl(self, *args):

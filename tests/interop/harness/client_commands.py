@@ -47,16 +47,17 @@ class ClientCommands:
         self.assertRegex(self.ctl('group', 'describe', 'readers'), r'(?m)^read +0 +3 +10 +7  \S+ /127')
 
         self.assertIn(
-            'has members. Stop them first', self.ctl('group', 'reset', 'readers', '--to-earliest', code=1)
+            'has members. Stop them first',
+            self.ctl('group', 'reset', 'readers', '--to-earliest', '--yes', code=1),
         )
-        self.assertIn('has members. Stop them first', self.ctl('group', 'delete', 'readers', code=1))
+        self.assertIn('has members. Stop them first', self.ctl('group', 'delete', 'readers', '--yes', code=1))
 
         consumer.close()
         self.reset('readers')
-        self.ctl('group', 'delete', 'readers')
+        self.ctl('group', 'delete', 'readers', '--yes')
         self.assertIn('There is no group readers', self.ctl('group', 'describe', 'readers', code=1))
 
-        self.ctl('group', 'reset', 'fresh', '--topic', 'read', '--to-offset', '4')
+        self.ctl('group', 'reset', 'fresh', '--topic', 'read', '--to-offset', '4', '--yes')
         self.assertEqual(json.loads(self.ctl('group', 'describe', 'fresh', '-o', 'json'))[0]['lag'], 6)
 
     def test_a_group_resumes_from_its_committed_offsets(self):
@@ -74,7 +75,7 @@ class ClientCommands:
 
     def test_a_reader_of_committed_records_waits_for_offsets_in_a_transaction(self):
         self.create_filled_topic('pending')
-        self.ctl('group', 'reset', 'patient', '--topic', 'pending', '--to-datetime', '1960-01-01')
+        self.ctl('group', 'reset', 'patient', '--topic', 'pending', '--to-datetime', '1960-01-01', '--yes')
 
         kafka, where = clients.confluent_kafka, {'bootstrap.servers': self.server.bootstrap}
         producer = kafka.Producer({**where, 'transactional.id': 'patient'})
@@ -148,13 +149,13 @@ class ClientCommands:
             (['--to-datetime', '1min'], 10),
             (['--to-offset', '99', '--topic', 'read'], 10),
         ):
-            response = json.loads(self.ctl('group', 'reset', group, *args, '-o', 'json'))
+            response = json.loads(self.ctl('group', 'reset', group, *args, '-o', 'json', '--yes'))
             self.assertEqual(
                 response, [{'topic': 'read', 'partition': 0, 'before': before, 'after': after}], args
             )
             before = after
 
-        self.assertIn('requires exactly one of', self.ctl('group', 'reset', group, code=2))
+        self.assertIn('requires exactly one of', self.ctl('group', 'reset', group, '--yes', code=2))
 
     def test_quotas_are_set_listed_and_removed(self):
         self.assertIn('There are no quotas', self.ctl('quota', 'list'))
@@ -197,15 +198,17 @@ class ClientCommands:
             self.ctl('transaction', 'find-hanging'), 'There are no hanging transactions.\n'
         )  # The coordinator still tracks it.
         self.assertIn(
-            'no hanging transaction in paid-0', self.ctl('transaction', 'abort-hanging', 'paid', '0', code=1)
+            'no hanging transaction in paid-0',
+            self.ctl('transaction', 'abort-hanging', 'paid', '0', '--yes', code=1),
         )
 
-        self.ctl('transaction', 'abort', 'till')
+        self.ctl('transaction', 'abort', 'till', '--yes')
         with self.assertRaises(clients.confluent_kafka.KafkaException):
             producer.commit_transaction(30)
         self.assertNotIn('Ongoing', self.ctl('transaction', 'list'))
         self.assertIn(
-            'The transactional ID nobody does not exist', self.ctl('transaction', 'abort', 'nobody', code=1)
+            'The transactional ID nobody does not exist',
+            self.ctl('transaction', 'abort', 'nobody', '--yes', code=1),
         )
 
     def test_a_workload_reports_its_record_counts(self):

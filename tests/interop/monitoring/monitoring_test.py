@@ -111,7 +111,7 @@ class Monitoring(unittest.TestCase):
         self.assertEqual(len(subprocess.run(impostor, capture_output=True, timeout=60).stdout), 15000)
         self.assertEqual(len(self.ctl('consume', 'counted').splitlines()), 15000)
 
-        self.ctl('group', 'reset', 'late', '--topic', 'counted', '--to-offset', 4000)
+        self.ctl('group', 'reset', 'late', '--topic', 'counted', '--to-offset', 4000, '--yes')
         self.assertEqual(
             until(
                 lambda: [
@@ -156,7 +156,7 @@ class Monitoring(unittest.TestCase):
             )
             if offset == 10:
                 self.ctl(
-                    'group', 'reset', 'keeps-up', '--topic', 'kept', '--to-offset', offset
+                    'group', 'reset', 'keeps-up', '--topic', 'kept', '--to-offset', offset, '--yes'
                 )  # This creates the group's coordinator.
 
         lags = [
@@ -465,7 +465,7 @@ class Restart(unittest.TestCase):
             with Server('--preset', 'single', '--data-dir', folder):
                 ctl_output(folder, 'topic', 'create', 'kept')
                 ctl_output(folder, 'produce', 'kept', stdin='a\nb\nc\n')
-                ctl_output(folder, 'alarm', 'delete', 'cpu-busy')
+                ctl_output(folder, 'alarm', 'delete', 'cpu-busy', '--yes')
                 until(lambda: total(folder, 'MessagesInPerSec') == 3, 'three records')
 
             with Server('--data-dir', folder):

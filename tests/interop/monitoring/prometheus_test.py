@@ -23,7 +23,9 @@ class Prometheus(unittest.TestCase):
         serve(cls, '--preset', 'ha', '--metrics')
         ctl_output(cls.data_dir, 'topic', 'create', 'orders:6')
         ctl_output(cls.data_dir, 'produce', 'orders', stdin='order\n' * 600)
-        ctl_output(cls.data_dir, 'group', 'reset', 'a "quoted\\ group', '--topic', 'orders', '--to-earliest')
+        ctl_output(
+            cls.data_dir, 'group', 'reset', 'a "quoted\\ group', '--topic', 'orders', '--to-earliest', '--yes'
+        )
         until(lambda: 'SumOffsetLag' in ctl_output(cls.data_dir, 'metrics'), 'a lag')
 
     def test_promtool_reads_both_ports_also_after_garbage(self):

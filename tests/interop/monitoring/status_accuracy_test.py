@@ -170,6 +170,7 @@ class StatusAccuracy(unittest.TestCase):
                         (
                             'fault',
                             'power-loss',
+                            '--yes',
                         ),
                     ),
                     0,
@@ -225,7 +226,7 @@ class StatusAccuracy(unittest.TestCase):
             load.start()
             self.assertTrue(load.await_more(20000), load.failed[:3])
 
-            fault_harness.run_ctl(self, self.folder, 'fault', 'power-loss')
+            fault_harness.run_ctl(self, self.folder, 'fault', 'power-loss', '--yes')
             load.stopped.set()
             load.producer.purge()
 

@@ -224,7 +224,7 @@ class StatusCheck(unittest.TestCase):
                     self.assertEqual(correlation_id, number)
 
     def test_a_cluster_that_cannot_be_read_fails_the_check(self):
-        self.server.ctl('cluster', 'stop')
+        self.server.ctl('cluster', 'stop', '--yes')
         for where in self.local, self.external:
             self.assertEqual(
                 json.loads(run_cli('status', '--check', '-o', 'json', *where, code=1).stdout)['health'],

@@ -34,7 +34,7 @@ class Outage(unittest.TestCase):
         )
         cls.context = cls.__name__.lower()
         run_cli('context', 'create', cls.context, '-b', cls.server.bootstrap)
-        cls.addClassCleanup(run_cli, 'context', 'delete', cls.context)
+        cls.addClassCleanup(run_cli, 'context', 'delete', cls.context, '--yes')
 
         cls.admin = AdminClient({'bootstrap.servers': cls.server.bootstrap, 'log_level': 0})
         replicas = {'orders': [1, 2, 3], 'denied': [1, 3], 'offline': [3], 'moving': [1]}
@@ -166,7 +166,7 @@ class DeadBroker(Outage):
             '--schema-registry-url',
             'http://127.0.0.1:1',
         )
-        self.addCleanup(run_cli, 'context', 'delete', 'registry')
+        self.addCleanup(run_cli, 'context', 'delete', 'registry', '--yes')
 
         self.assertEqual(run_cli('dump', '--context', 'registry', code=1).stdout, '')
         self.assertIn(

@@ -120,7 +120,13 @@ class FeaturePairs(unittest.TestCase):
         self.shop.produce()
         self.assertEqual(self.shop.account.stop(), 0)
         self.assertRaisesRegex(
-            AssertionError, 'belongs to an AWS account', ripariumctl, 'cluster', 'delete', self.shop.data_dir
+            AssertionError,
+            'belongs to an AWS account',
+            ripariumctl,
+            'cluster',
+            'delete',
+            self.shop.data_dir,
+            '--yes',
         )
         self.shop.start()
         self.assertIn('sink', self.shop.ctl('connector', 'list'), 'the listing waits for the worker')

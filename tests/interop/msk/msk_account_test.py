@@ -287,7 +287,7 @@ class Lifecycle(unittest.TestCase):
     def test_a_stopped_cluster_is_reattached_when_another_process_starts_it(self):
         with Folder() as folder, Account(folder) as account:
             arn = account.create('moves', Provisioned=provisioned(**aws.PLAIN))
-            ctl_output(account.data_dir('moves'), 'cluster', 'stop')
+            ctl_output(account.data_dir('moves'), 'cluster', 'stop', '--yes')
             until(
                 lambda: account.info(arn).get('StateInfo', {}).get('Code') == 'Riparium.Stopped',
                 'the state is reported',

@@ -179,7 +179,7 @@ class Replicator(unittest.TestCase):
                     setting,
                 )
 
-            ctl_output(account.data_dir('west'), 'cluster', 'stop')
+            ctl_output(account.data_dir('west'), 'cluster', 'stop', '--yes')
             self.write(account.brokers(both[0]), 'a', 'b')
 
             cloudwatch = account.client('cloudwatch')

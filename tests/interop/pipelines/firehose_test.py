@@ -359,7 +359,7 @@ class Firehose(unittest.TestCase):
             self.await_content('direct', b'cd')
             self.await_content('topic', b'a\n\nb\n')
 
-            ctl_output(account.data_dir('source'), 'topic', 'delete', 'orders')
+            ctl_output(account.data_dir('source'), 'topic', 'delete', 'orders', '--yes')
             ctl_output(account.data_dir('source'), 'topic', 'create', 'orders:1')
             produce(*'12345')
             self.await_content('topic', b'a\n\nb\n1\n2\n3\n4\n5\n')
@@ -449,7 +449,7 @@ class Firehose(unittest.TestCase):
             'no cluster', ctl('create', 'other', '--bucket', 'b', '--cluster', 'none', '--topic', 't', code=1)
         )
 
-        ctl('delete', 'cli')
+        ctl('delete', 'cli', '--yes')
         self.assertIn('aws firehose list', ctl('describe', 'cli', code=1))
 
 

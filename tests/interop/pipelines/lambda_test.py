@@ -184,7 +184,7 @@ class Plaintext(MappingTest):
         self.assertEqual(values, list(expected))
 
     def recreate_topic(self):
-        ctl_output(self.account.data_dir('shop'), 'topic', 'delete', self.name)
+        ctl_output(self.account.data_dir('shop'), 'topic', 'delete', self.name, '--yes')
         ctl_output(self.account.data_dir('shop'), 'topic', 'create', f'{self.name}:1')
 
     def test_a_recreated_topic_and_an_added_partition_are_read_from_their_beginning(self):
@@ -580,7 +580,7 @@ class Plaintext(MappingTest):
         self.assertRegex(self.ctl('aws', 'function', 'list'), f'{self.name} +blocked')
         self.assertFalse(marker.exists())
 
-        approval('grant', self.account.folder, entry)
+        approval('grant', self.account.folder, entry, '--yes')
         until(marker.exists, 'the command runs')
 
         self.ctl('aws', 'function', 'delete', self.name)

@@ -181,7 +181,7 @@ class Services(unittest.TestCase):
             capture_output=True,
             check=True,
         )
-        ctl_output(data, 'certificate', 'import', certificate, key)
+        ctl_output(data, 'certificate', 'import', certificate, key, '--yes')
         until(
             lambda: (
                 'Verification: OK'
@@ -234,7 +234,7 @@ class Services(unittest.TestCase):
 
     def test_a_mapping_needs_the_self_referencing_rule_also_when_another_process_runs_the_cluster(self):
         arn, group = self.cluster('polled')
-        ctl_output(self.account.data_dir('polled'), 'cluster', 'stop')
+        ctl_output(self.account.data_dir('polled'), 'cluster', 'stop', '--yes')
         self.enterContext(Server('--data-dir', self.account.data_dir('polled')))
         self.vpc.allow(group, permission(9098, self.vpc.default_group))
         output = self.add_command('polled', 'cat')

@@ -76,10 +76,10 @@ class Confluent(Case):
 
         self.ctl('context set outside --read-write')
         self.assertRegex(self.ctl(f'schema config shop/s --compatibility none {url}'), 'NONE +subject')
-        self.ctl(f'schema delete shop/s {url}')
+        self.ctl(f'schema delete shop/s {url} --yes')
         self.assertIn('shop/s (deleted)', self.ctl(f'schema list --deleted {url}'))
 
-        self.ctl(f'schema delete shop/s --permanent {url}')
+        self.ctl(f'schema delete shop/s --permanent {url} --yes')
         self.ctl(f'schema describe --id 1 {url}', code=1)
 
     def test_a_copy_keeps_ids_versions_and_deletions_and_refuses_conflicts(self):
@@ -88,11 +88,11 @@ class Confluent(Case):
         a, b, copy = '--context a', '--context b', 'copy --from a --to b --schemas'
 
         self.register(a, 'gone', '"int"')
-        self.ctl(f'schema delete gone --permanent {a}')
+        self.ctl(f'schema delete gone --permanent {a} --yes')
         self.register(a, 'z', CURRENCY)
         for kind in 'int', 'long':
             self.register(f'{a} --reference Currency=z', 'orders', record(id=kind, currency='Currency'))
-        self.ctl(f'schema delete orders --version 1 {a}')
+        self.ctl(f'schema delete orders --version 1 {a} --yes')
         self.ctl(f'schema config orders --compatibility FULL {a}')
 
         self.assertEqual([self.ctl(f'{copy} -o json')['schemas'] for _ in range(2)], [3, 0])
@@ -130,7 +130,7 @@ class Confluent(Case):
             self.assertIn('No changes', self.ctl(apply))
 
         (self.folder / 'dump.json').write_text(json.dumps(self.ctl('dump --context a -o json')))
-        self.assertIn('No changes', self.ctl('apply -f dump.json --prune --context a'))
+        self.assertIn('No changes', self.ctl('apply -f dump.json --prune --context a --yes'))
         self.ctl('cluster compare dump.json shop.json')
 
         (self.folder / 'order.avsc').write_text(record(id='string', currency='Currency'))
@@ -141,7 +141,7 @@ class Confluent(Case):
         self.assertNotIn('never', self.ctl('topic list --context a'))
 
         self.declare()
-        self.ctl(f'{apply} --prune')
+        self.ctl(f'{apply} --prune --yes')
         self.assertEqual(self.ctl('schema list --context a -o json'), [])
 
     def test_declared_schemas_exist_at_start_and_a_clone_keeps_their_ids(self):
@@ -359,8 +359,8 @@ class Glue(Case):
                 self.ctl(f'schema describe --id {second["guid"]} {where}').strip(), record(id='long')
             )
 
-        self.assertIn('permanently', self.ctl('schema delete orders --context g', code=1))
-        self.ctl('schema delete orders --permanent --context g')
+        self.assertIn('permanently', self.ctl('schema delete orders --context g --yes', code=1))
+        self.ctl('schema delete orders --permanent --context g --yes')
         self.assertEqual(self.ctl('schema list --context g -o json'), [])
 
 

@@ -137,7 +137,8 @@ class Approvals(unittest.TestCase):
         self.assertEqual(set(blocked(self.data)), {'command', 'webhook', 'log-folder'})
 
         self.assertEqual(
-            run_ctl('approval', 'grant', self.data, blocked(self.data)['command']['id']).returncode, 0
+            run_ctl('approval', 'grant', self.data, blocked(self.data)['command']['id'], '--yes').returncode,
+            0,
         )
         self.assertEqual(set(blocked(self.data)), {'webhook', 'log-folder'})
 
@@ -186,7 +187,7 @@ class Approvals(unittest.TestCase):
                 2,
                 *actions,
             )
-            ctl_output(self.data, 'alarm', 'delete', 'foreign')
+            ctl_output(self.data, 'alarm', 'delete', 'foreign', '--yes')
             ctl_output(self.data, 'alarm', 'create', 'foreign', *ALWAYS_IN_ALARM, *actions)
             self.assertEqual(set(blocked(self.data)), {'command', 'webhook'})
 

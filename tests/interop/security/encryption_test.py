@@ -81,11 +81,11 @@ class Encryption(unittest.TestCase):
         )
 
         self.ctl('cluster', 'key', 'disable', '1', '--master-key', self.key)
-        self.ctl('cluster', 'decrypt', '--master-key', self.key, expect=1)
+        self.ctl('cluster', 'decrypt', '--master-key', self.key, '--yes', expect=1)
         self.assertTrue(json.loads(pathlib.Path(self.data, 'security/keyring.json').read_text())['enforced'])
         self.ctl('cluster', 'key', 'enable', '1', '--master-key', self.key)
         self.assertIn('ripariumctl cluster decrypt', self.ctl('cluster', 'export-kafka', expect=1))
-        self.ctl('cluster', 'decrypt', '--master-key', self.key)
+        self.ctl('cluster', 'decrypt', '--master-key', self.key, '--yes')
         self.assertNotEqual(files_with(self.data, b'very secret'), [])
         self.ctl('cluster', 'export-kafka')
         with self.serve() as running:

@@ -152,7 +152,7 @@ class NetworkRules(unittest.TestCase):
             vpc, data = Vpc(account), account.data_dir('stopped')
             self.brokers = account.brokers(vpc.cluster('stopped', vpc.default_group, **aws.PLAIN))
             self.assert_admitted()
-            ctl_output(data, 'cluster', 'stop')
+            ctl_output(data, 'cluster', 'stop', '--yes')
             vpc.revoke(vpc.default_group, permission(0, vpc.default_group, IpProtocol='-1'))
 
         with Server('--data-dir', data):

@@ -122,7 +122,7 @@ class Scram(unittest.TestCase):
         }
         self.assertEqual(users['bob'], ['SCRAM-SHA-256', 'SCRAM-SHA-512'])
 
-        self.ctl('user', 'delete', 'bob')
+        self.ctl('user', 'delete', 'bob', '--yes')
         self.assertNotIn('bob', self.ctl('user', 'list'))
         self.assertIsNotNone(self.write('x', user='bob', password='second'))
 

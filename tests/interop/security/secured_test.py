@@ -311,7 +311,7 @@ class Secured(unittest.TestCase):
         ctl_output(self.data, 'cluster', 'key', 're-encrypt', *key)
         pathlib.Path(self.data, 'broker-1/moved-0').symlink_to(self.folder)
         ctl_output(self.data, 'approval', 'grant', self.data, '--yes')
-        self.assertIn('may need key 1', ctl(self.data, 'cluster', 'key', 'delete', '1', *key)[2])
+        self.assertIn('may need key 1', ctl(self.data, 'cluster', 'key', 'delete', '1', *key, '--yes')[2])
 
     def test_a_misspelt_config_prevents_startup(self):
         self.assertIn(
@@ -433,9 +433,11 @@ class Secured(unittest.TestCase):
         both = self.folder / 'both.pem'
         both.write_text(self.ca_file.read_text() + key.read_text())
 
-        self.assertIn('also contains a private key', ctl(self.data, 'certificate', 'import', both, both)[2])
+        self.assertIn(
+            'also contains a private key', ctl(self.data, 'certificate', 'import', both, both, '--yes')[2]
+        )
 
-        ctl_output(self.data, 'certificate', 'import', self.ca_file, key)
+        ctl_output(self.data, 'certificate', 'import', self.ca_file, key, '--yes')
         for broker in self.listeners['tls'].split(','):
             until(
                 lambda: (
@@ -457,13 +459,13 @@ class Secured(unittest.TestCase):
     def test_revocations_persist_when_their_ca_is_imported_again(self):
         self.serve('mtls')
         ctl_output(self.data, 'certificate', 'issue', '--name', 'thief', '--out', self.folder)
-        ctl_output(self.data, 'certificate', 'revoke', '--name', 'thief')
+        ctl_output(self.data, 'certificate', 'revoke', '--name', 'thief', '--yes')
 
-        ctl_output(self.data, 'certificate', 'import', *self.create_ca('Acme'))
+        ctl_output(self.data, 'certificate', 'import', *self.create_ca('Acme'), '--yes')
         former = next(pathlib.Path(self.data).glob('security/former-ca-*.pem'))
         pathlib.Path(self.data, 'security/ca.key').write_text('cannot sign')
 
-        ctl_output(self.data, 'certificate', 'import', former, former.with_suffix('.key'))
+        ctl_output(self.data, 'certificate', 'import', former, former.with_suffix('.key'), '--yes')
         self.assertRegex(ctl_output(self.data, 'certificate', 'list'), 'CN=thief.*revoked')
 
         openssl(
@@ -481,7 +483,8 @@ class Secured(unittest.TestCase):
         self.serve('mtls')
         certificate, key = self.create_ca('Public')
         self.assertIn(
-            'no broker 7', ctl(self.data, 'certificate', 'import', certificate, key, '--broker', '7')[2]
+            'no broker 7',
+            ctl(self.data, 'certificate', 'import', certificate, key, '--broker', '7', '--yes')[2],
         )
         ctl_output(
             self.data,
@@ -493,6 +496,7 @@ class Secured(unittest.TestCase):
             '1',
             '--ca-certificate',
             certificate,
+            '--yes',
         )
         self.assertRegex(ctl_output(self.data, 'certificate', 'list'), 'CN=Public.*shown by broker-1')
         handshake = openssl(
@@ -522,13 +526,14 @@ class Secured(unittest.TestCase):
             '1',
             '--ca-certificate',
             certificate,
+            '--yes',
         )
 
         self.assertIn('broker 1 was issued for another address', ctl_output(self.data, 'status'))
         self.assertRaises(ssl.SSLCertVerificationError, self.connect, 'tls')
         await_audit_entry(self.data, cause='broker_address_wrong')
 
-        ctl_output(self.data, 'certificate', 'reset', '--broker', '1')
+        ctl_output(self.data, 'certificate', 'reset', '--broker', '1', '--yes')
         self.assertTrue(self.connect('tls').responds())
         self.assertEqual(
             [item for item in status(self.data)['problems'] if item['kind'] != 'machine_overloaded'], []
@@ -576,7 +581,7 @@ class Secured(unittest.TestCase):
             cwd=self.folder,
         ).check_returncode()
 
-        ctl_output(self.data, 'certificate', 'import', self.folder / 'brief', key)
+        ctl_output(self.data, 'certificate', 'import', self.folder / 'brief', key, '--yes')
         until(lambda: 'CA certificate has expired' in ctl_output(self.data, 'status'), 'its end')
         until(
             lambda: (
@@ -595,7 +600,7 @@ class Secured(unittest.TestCase):
         await_audit_entry(self.data, cause='broker_expired')
         until(lambda: 'certificate reset' in ctl(self.data, 'topic', 'list')[2], 'the remedy')
 
-        ctl_output(self.data, 'certificate', 'reset')
+        ctl_output(self.data, 'certificate', 'reset', '--yes')
         self.assertTrue(self.connect().responds())
         self.assertEqual(
             [item for item in status(self.data)['problems'] if item['kind'] != 'machine_overloaded'], []
@@ -611,21 +616,25 @@ class Secured(unittest.TestCase):
         ):
             self.assertIn(
                 'would be rejected',
-                ctl(self.data, 'certificate', 'import', *self.create_ca('Odd', *args))[2],
+                ctl(self.data, 'certificate', 'import', *self.create_ca('Odd', *args), '--yes')[2],
                 args,
             )
         client_only = self.create_ca('Client', '-addext', 'extendedKeyUsage=clientAuth')
         self.assertIn(
-            'would reject', ctl(self.data, 'certificate', 'import', *client_only, '--broker', '1')[2]
+            'would reject', ctl(self.data, 'certificate', 'import', *client_only, '--broker', '1', '--yes')[2]
         )
 
         ctl_output(
-            self.data, 'certificate', 'import', *self.create_ca('Listless', '-addext', 'keyUsage=keyCertSign')
+            self.data,
+            'certificate',
+            'import',
+            *self.create_ca('Listless', '-addext', 'keyUsage=keyCertSign'),
+            '--yes',
         )
         ctl_output(self.data, 'topic', 'list')
 
         ctl_output(self.data, 'certificate', 'issue', '--name', 'thief', '--out', self.folder)
-        ctl_output(self.data, 'certificate', 'revoke', '--name', 'thief')
+        ctl_output(self.data, 'certificate', 'revoke', '--name', 'thief', '--yes')
         openssl(
             's_client',
             '-tls1_2',
@@ -654,7 +663,7 @@ class Secured(unittest.TestCase):
         ctl_output(self.data, 'broker', 'create', 'a')
         stolen = self.folder / 'stolen.pem'
         stolen.write_text(''.join(file.read_text() for file in self.folder.glob('data/security/broker-2.*')))
-        ctl_output(self.data, 'broker', 'delete', '2')
+        ctl_output(self.data, 'broker', 'delete', '2', '--yes')
         openssl('s_client', '-tls1_2', '-connect', self.listeners['mtls'], '-cert', stolen, input=b'')
         await_audit_entry(self.data, cause='certificate_revoked', principal='CN=broker-2')
         ctl_output(self.data, 'broker', 'create', 'a')

@@ -212,7 +212,7 @@ class SqlDocuments(unittest.TestCase):
             self.assertNotIn('sql_problem', server.ready)
 
         with Server(document):
-            self.assertIn('No changes', run_cli('apply', '-f', document, '--prune').stdout)
+            self.assertIn('No changes', run_cli('apply', '-f', document, '--prune', '--yes').stdout)
             self.assertEqual(len(rows('SHOW QUERIES')), 2)
             self.assertEqual(rows('SELECT id FROM orders'), [{'ID': 1}, {'ID': 2}])
 
@@ -222,7 +222,7 @@ class SqlDocuments(unittest.TestCase):
                 run_cli('apply', '-f', write_document(folder, changed), code=1).stderr,
             )
             write_document(folder, changed.replace('STREAM large', 'OR REPLACE STREAM large'))
-            self.assertIn('~ sql LARGE', run_cli('apply', '-f', document).stdout)
+            self.assertIn('~ sql LARGE', run_cli('apply', '-f', document, '--yes').stdout)
 
             dump = pathlib.Path(folder, 'dump.yaml')
             dump.write_text(run_cli('dump').stdout)
@@ -230,7 +230,7 @@ class SqlDocuments(unittest.TestCase):
 
             empty = pathlib.Path(folder, 'empty.yaml')
             empty.write_text('topics: []\nsql: []\n')
-            run_cli('apply', '-f', empty, '--prune')
+            run_cli('apply', '-f', empty, '--prune', '--yes')
             self.assertEqual([row['NAME'] for row in rows('SHOW STREAMS')], ['KSQL_PROCESSING_LOG'])
             self.assertIn('LARGE', run_cli('topic', 'list').stdout)
 

@@ -74,7 +74,7 @@ class Damage(unittest.TestCase):
             shutil.rmtree(folder)
         with self.serve():
             until(lambda: 'Hanging transaction in paid-0' in ctl_output(self.data, 'status'), 'the problem')
-            ctl_output(self.data, 'transaction', 'abort-hanging', 'paid', '0')
+            ctl_output(self.data, 'transaction', 'abort-hanging', 'paid', '0', '--yes')
             until(lambda: 'Hanging transaction' not in ctl_output(self.data, 'status'), 'its end')
 
     def test_a_replica_lost_while_stopped_does_not_truncate_the_others(self):
@@ -167,7 +167,7 @@ class Damage(unittest.TestCase):
             ctl_output(self.data, 'produce', 'lone', '--partition', led_by[2], stdin='back')
             until(lambda: 'back' in seen.read_text(), 'the one that is back')
 
-            ctl_output(self.data, 'topic', 'delete', 'lone')
+            ctl_output(self.data, 'topic', 'delete', 'lone', '--yes')
             ctl_output(self.data, 'topic', 'create', 'lone:3:1')
             self.assertEqual(follower.wait(60), 1)
 
@@ -186,7 +186,7 @@ class Damage(unittest.TestCase):
             self.assertEqual(follower.stdout.readline(), 'old\n')
 
             follower.send_signal(signal.SIGSTOP)
-            ctl_output(self.data, 'topic', 'delete', 'again')
+            ctl_output(self.data, 'topic', 'delete', 'again', '--yes')
             ctl_output(self.data, 'topic', 'create', 'again:1')
             ctl_output(self.data, 'produce', 'again', stdin='a\nb')
             follower.send_signal(signal.SIGCONT)

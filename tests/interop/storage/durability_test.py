@@ -148,7 +148,7 @@ class Durability(unittest.TestCase):
         key = ('--master-key', str(self.folder / 'master.key'))
         operations = (
             ('cluster', 'key', 're-encrypt', *key),
-            ('cluster', 'decrypt', *key),
+            ('cluster', 'decrypt', *key, '--yes'),
             (
                 'cluster',
                 'export-kafka',

@@ -61,7 +61,7 @@ class Restart(unittest.TestCase):
 
         self.assertRegex(ctl(data, 'broker', 'create', 'b', '--storage-gib', '20')[1], r'^broker \d at 127')
         self.assertRegex(ctl(data, 'broker', 'create', 'c', '--storage-gib', '30')[1], r'^broker \d at 127')
-        self.assertEqual(ctl(data, 'broker', 'delete', '2')[:2], (0, ''))
+        self.assertEqual(ctl(data, 'broker', 'delete', '2', '--yes')[:2], (0, ''))
 
         alter(running, 'topic', 'orders', 'retention.ms', '123456789')
         alter(running, 'broker', '1', 'log.retention.ms', '987654321')

@@ -145,7 +145,7 @@ class TieredMskTest(unittest.TestCase):
 
     def test_tiering_that_is_enabled_outside_the_api_is_described_and_exported(self):
         cluster = self.cluster('original')
-        ctl_output(cluster.ready['data_dir'], 'cluster', 'tiered-storage', 'enable')
+        ctl_output(cluster.ready['data_dir'], 'cluster', 'tiered-storage', 'enable', '--yes')
         until(lambda: self.storage_mode(cluster.arn) == 'TIERED', 'the storage mode is TIERED')
 
         self.create(cluster, 'orders', TIERED)
@@ -162,7 +162,13 @@ class TieredMskTest(unittest.TestCase):
     def test_delete_cluster_empties_the_remote_store(self):
         cluster, store = self.cluster('shop'), pathlib.Path(self.account.folder, 'segments')
         ctl_output(
-            cluster.ready['data_dir'], 'cluster', 'tiered-storage', 'enable', '--remote-store', str(store)
+            cluster.ready['data_dir'],
+            'cluster',
+            'tiered-storage',
+            'enable',
+            '--remote-store',
+            str(store),
+            '--yes',
         )
 
         self.create(cluster, 'orders', TIERED)

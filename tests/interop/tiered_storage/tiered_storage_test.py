@@ -50,7 +50,7 @@ class TieredStorage(unittest.TestCase):
 
     def test_records_are_offloaded_and_survive_an_outage_of_the_store(self):
         with Server('--preset', 'dev', '--data-dir', self.data, *FAST) as server:
-            server.ctl('cluster', 'tiered-storage', 'enable')
+            server.ctl('cluster', 'tiered-storage', 'enable', '--yes')
             records = offload(server)
             until(
                 lambda: run('topic', 'segments', 'events', '--segment', 0, '-d', self.data).returncode == 0,
@@ -77,7 +77,7 @@ class TieredStorage(unittest.TestCase):
             self.assertEqual(read(server, 'events', 700), records)
             until(lambda: not tiers(server)['problems'], 'the problem is gone')
             self.assertNotIn('__remote_log_metadata', server.ctl('dump') + server.ctl('topic', 'list'))
-            delete_records = ('topic', 'delete-records', 'events', '-p', '0', '--offset')
+            delete_records = ('topic', 'delete-records', 'events', '--yes', '-p', '0', '--offset')
             self.assert_refused('requires --offset', *delete_records, '-1', '-d', self.data)
             self.assert_refused('outside the range', *delete_records, '701', '-d', self.data)
             for offset, first in ('150', 150), ('end', 700):
@@ -90,7 +90,7 @@ class TieredStorage(unittest.TestCase):
                 )
             fill(server, 'events', first=700)
             await_offloaded(server, 'events', 900)
-            server.ctl('topic', 'delete', 'events')
+            server.ctl('topic', 'delete', 'events', '--yes')
             until(lambda: not remote_segments(server, 'events'), 'the remote segments are deleted')
 
     def test_a_cluster_changes_its_store_only_together_with_the_segments(self):
@@ -146,7 +146,7 @@ class TieredStorage(unittest.TestCase):
         self.store.rename(away)
         with Server('--data-dir', self.data) as server:
             away.rename(self.store)
-            server.ctl('topic', 'delete-records', 'events', '-p', '0', '--offset', 'end')
+            server.ctl('topic', 'delete-records', 'events', '-p', '0', '--offset', 'end', '--yes')
             until(
                 lambda: 'outdated backup' in str(tiers(server)['problems']), 'the refused deletion is shown'
             )

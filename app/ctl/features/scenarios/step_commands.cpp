@@ -51,13 +51,10 @@ base::Result<> require_approval(const Invocation& call, const scenarios::Scenari
 
     const std::string list = fmt::format("{} does this with your user's rights:\n  {}\n",
                                          printable(scenario.file), fmt::join(actions_of(scenario), "\n  "));
-    if (!is_interactive()) {
-        return base::Error(
-            base::ErrorCategory::refused,
-            list + "That is not approved. Add --yes, or run 'ripariumctl approval grant' on the file.");
+    if (!confirm(call, list + "Allow it?")) {
+        return base::Error(base::ErrorCategory::refused,
+                           "The file is not approved. 'ripariumctl approval grant' stores an approval.");
     }
-    if (!confirm(call, list + "Allow it?"))
-        return base::Error(base::ErrorCategory::refused, "The file is not approved.");
 
     local::ApprovalStore().grant(*approval);
     return {};
