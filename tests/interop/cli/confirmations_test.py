@@ -80,7 +80,7 @@ class Confirmations(ContextTest):
                 line = f'{command} {arguments.format(folder=self.folder)}'
                 self.assertRegex(
                     self.ctl(line, *selection, code=1, stdin='y\n').stderr,
-                    r'(?s)\?\n.*Nothing was changed.*add --yes',
+                    r'(?s)\?.*Nothing was changed.*add --yes',
                 )
 
     def test_every_destructive_command_is_listed(self):

@@ -449,6 +449,7 @@ class Firehose(unittest.TestCase):
             'no cluster', ctl('create', 'other', '--bucket', 'b', '--cluster', 'none', '--topic', 't', code=1)
         )
 
+        self.assertIn('add --yes', ctl('delete', 'cli', code=1))
         ctl('delete', 'cli', '--yes')
         self.assertIn('aws firehose list', ctl('describe', 'cli', code=1))
 
