@@ -80,6 +80,8 @@ void Lifecycle::attempt_start() {
     cluster_.waits.open();
     failure_.reset();
     if (const auto prepared = prepare(); !prepared) return fail(prepared.error());
+    watch_free_space();
+
     // One controller opens first, so that nothing else has been touched if it rejects its folder.
     run_step({cluster_.fleet->controllers().front()}, &NodeHost::open, &Lifecycle::open_other_nodes);
 }
@@ -135,6 +137,38 @@ base::Result<> Lifecycle::lock_and_load() {
     const auto losses = load_losses(cluster_.encrypted_disk, cluster_.data_dir.path());
     if (!losses && losses.error().is(base::ErrorCategory::not_supported)) return losses.error();
     return planner_.load();
+}
+
+/// Nodes retry a failed write for ever, so a start on a full disk would never end. The first check is
+/// delayed, because a start often needs only a few kilobytes.
+void Lifecycle::watch_free_space() {
+    tick_timer_.set_after(std::chrono::seconds(3), [this] {
+        if (is_start_cancelled()) return;
+        const auto room = check_free_space();
+        if (room) return watch_free_space();
+
+        if (step_in_progress_)
+            failure_ = room.error(); // The step tears down when it has finished.
+        else
+            fail(room.error());
+    });
+}
+
+base::Result<> Lifecycle::check_free_space() {
+    constexpr std::size_t needed_bytes = 1 << 20; // With less, a broker stays fenced.
+
+    for (const NodeHost* node : cluster_.fleet->all()) {
+        if (node->state() != NodeHost::State::up || cluster_.state.online(node->ref())) continue;
+
+        const auto room =
+            platform::probe_free_space(cluster_.posix_disk, node->config().folder, needed_bytes);
+        if (room) continue;
+        return base::Error(room.error(),
+                           fmt::format("The disk is full or cannot be written: {}. Free at least 1 MiB, and "
+                                       "start the cluster again.",
+                                       room.error().detail));
+    }
+    return {};
 }
 
 void Lifecycle::run_step(const std::vector<NodeHost*>& nodes, Fleet::Operation operation, Step next) {

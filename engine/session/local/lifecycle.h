@@ -32,6 +32,8 @@ private:
     void attempt_start();
     base::Result<> prepare();
     base::Result<> lock_and_load();
+    void watch_free_space();
+    base::Result<> check_free_space();
     /// Runs `operation` on all of `nodes`, and then `next` if it has succeeded.
     void run_step(const std::vector<NodeHost*>& nodes, Fleet::Operation operation, Step next);
     void open_other_nodes();
@@ -67,7 +69,7 @@ private:
     bool retrying_ = false; ///< After the teardown, the start is repeated with other addresses.
     bool findings_reported_ = false;
     std::shared_ptr<const void> stop_step_; ///< From platform::shutdown_step().
-    net::Timer tick_timer_;
+    net::Timer tick_timer_;                 ///< Runs watch_free_space() during the start, and then tick().
 };
 
 } // namespace local

@@ -201,6 +201,21 @@ class Serve(unittest.TestCase):
         self.assertIn('Cannot change the password', refused(file, env=os.environ | {'PASSWORD': 'changed'}))
 
     @needs_root
+    def test_as_root_a_start_on_a_full_disk_fails_with_the_cause_and_loses_nothing(self):
+        self.mount_small_disk()
+        with Server('--preset', 'ha', '--data-dir', self.folder) as running:
+            clients.create_topic(running, 'kept', 1)
+            clients.Confluent.produce(running, 'kept', RECORDS)
+
+        filler = pathlib.Path(self.folder, 'filler')
+        filler.write_bytes(bytes(shutil.disk_usage(self.folder).free))
+        self.assertRegex(refused('--data-dir', self.folder), 'disk is full.*Free at least')
+
+        filler.unlink()
+        with Server('--data-dir', self.folder) as running:
+            self.assertEqual(clients.Confluent.consume(running, 'kept', 100), RECORDS)
+
+    @needs_root
     def test_as_root_a_full_disk_rejects_writes_and_serves_reads(self):
         self.mount_small_disk()
         with Server('--preset', 'single', '--data-dir', self.folder) as running:
