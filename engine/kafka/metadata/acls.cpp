@@ -16,8 +16,12 @@ using wire::PatternType;
 using wire::ResourceType;
 
 auto acl_content(const AccessControlEntryRecord& acl) {
-    return std::tie(acl.resource_type, acl.resource_name, acl.pattern_type, acl.principal, acl.host,
+    return std::tie(acl.resource_name, acl.resource_type, acl.principal, acl.pattern_type, acl.host,
                     acl.operation, acl.permission_type);
+}
+
+bool is_allow_acl(const AccessControlEntryRecord& acl) {
+    return static_cast<AclPermission>(acl.permission_type) == AclPermission::allow;
 }
 
 base::Error bad_acl(std::string why) {
@@ -62,6 +66,7 @@ bool AclTable::ByContent::operator()(const AccessControlEntryRecord* a,
 void AclTable::put(const AccessControlEntryRecord& acl) {
     remove(acl.id);
     by_content_.insert(&by_id_.emplace(acl.id, acl).first->second);
+    if (is_allow_acl(acl)) ++allow_counts_[acl.principal];
 }
 
 void AclTable::remove(const base::Uuid& id) {
@@ -69,7 +74,36 @@ void AclTable::remove(const base::Uuid& id) {
     if (found == by_id_.end()) return;
     const auto [first, last] = by_content_.equal_range(&found->second);
     by_content_.erase(std::find(first, last, &found->second));
+
+    const std::string& principal = found->second.principal;
+    if (is_allow_acl(found->second) && --allow_counts_[principal] == 0) allow_counts_.erase(principal);
     by_id_.erase(found);
+}
+
+AclTable::Index::const_iterator AclTable::lower_bound(std::string name, std::int8_t resource_type,
+                                                      std::string principal) const {
+    AccessControlEntryRecord first;
+    first.resource_name = std::move(name);
+    first.resource_type = resource_type;
+    first.principal = std::move(principal);
+    first.pattern_type = first.operation = first.permission_type = INT8_MIN;
+    return by_content_.lower_bound(&first);
+}
+
+// A string's successor is that string with a zero byte.
+
+AclTable::Range AclTable::find(const std::string& name) const {
+    return {lower_bound(name), lower_bound(name + '\0')};
+}
+
+AclTable::Range AclTable::find(const std::string& name, std::int8_t resource_type) const {
+    if (resource_type == INT8_MAX) return {lower_bound(name, resource_type), lower_bound(name + '\0')};
+    return {lower_bound(name, resource_type), lower_bound(name, static_cast<std::int8_t>(resource_type + 1))};
+}
+
+AclTable::Range AclTable::find(const std::string& name, std::int8_t resource_type,
+                               const std::string& principal) const {
+    return {lower_bound(name, resource_type, principal), lower_bound(name, resource_type, principal + '\0')};
 }
 
 AclFilter::AclFilter(const wire::DescribeAclsRequest& source)

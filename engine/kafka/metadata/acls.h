@@ -8,6 +8,7 @@
 
 #include <map>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <string>
 
@@ -32,10 +33,24 @@ public:
     struct ByContent {
         bool operator()(const AccessControlEntryRecord* a, const AccessControlEntryRecord* b) const;
     };
+    using Index = std::multiset<const AccessControlEntryRecord*, ByContent>;
+    using Range = std::ranges::subrange<Index::const_iterator>;
+
+    Range all() const { return {by_content_.begin(), by_content_.end()}; }
+    /// These take logarithmic time. `name` is that of the ACL's pattern, whether literal or prefixed.
+    Range find(const std::string& name) const;
+    Range find(const std::string& name, std::int8_t resource_type) const;
+    Range find(const std::string& name, std::int8_t resource_type, const std::string& principal) const;
+    bool has_allow_acl(const std::string& principal) const { return allow_counts_.contains(principal); }
 
 private:
+    /// Returns the first ACL that is not ordered before these values.
+    Index::const_iterator lower_bound(std::string name, std::int8_t resource_type = INT8_MIN,
+                                      std::string principal = {}) const;
+
     std::map<base::Uuid, AccessControlEntryRecord> by_id_;
-    std::multiset<const AccessControlEntryRecord*, ByContent> by_content_;
+    Index by_content_;                                ///< Ordered by name, resource type and principal.
+    std::map<std::string, std::size_t> allow_counts_; ///< By principal. No count is 0.
 };
 
 /// A filter of DescribeAcls or DeleteAcls. An unset name, principal or host matches any value.

@@ -4,7 +4,6 @@
 #include "kafka/wire/acl_codes.h"
 
 #include <fmt/format.h>
-#include <unordered_map>
 
 namespace metadata {
 namespace {
@@ -47,21 +46,12 @@ class AclMatcher {
 public:
     using Acls = std::vector<const AccessControlEntryRecord*>;
 
-    explicit AclMatcher(const AclTable& table) {
-        for (const auto& [id, acl] : table.by_id()) {
-            all_.push_back(&acl);
-            by_name_[acl.resource_name].push_back(&acl);
-        }
-        budget_ += static_cast<std::int64_t>(all_.size());
-    }
+    explicit AclMatcher(const AclTable& table) : table_(table) { budget_ += std::ssize(table.by_id()); }
 
     /// Returns an empty result once the work limit is exceeded.
     Acls matching(const AclFilter& filter) {
-        const bool exact_name =
-            filter.name && static_cast<wire::PatternType>(filter.pattern_type) != wire::PatternType::match;
-
         Acls found;
-        for (const AccessControlEntryRecord* acl : exact_name ? by_name_[*filter.name] : all_) {
+        for (const AccessControlEntryRecord* acl : candidates(filter)) {
             if (--budget_ < 0) return {};
             if (!filter.matches(*acl)) continue;
 
@@ -78,8 +68,16 @@ private:
     /// A match is copied into the response, which costs about as much as this many comparisons.
     static constexpr std::int64_t match_cost = 16;
 
-    Acls all_;
-    std::unordered_map<std::string, Acls> by_name_;
+    AclTable::Range candidates(const AclFilter& filter) const {
+        if (!filter.name || static_cast<wire::PatternType>(filter.pattern_type) == wire::PatternType::match)
+            return table_.all();
+        if (static_cast<wire::ResourceType>(filter.resource_type) == wire::ResourceType::any)
+            return table_.find(*filter.name);
+        if (!filter.principal) return table_.find(*filter.name, filter.resource_type);
+        return table_.find(*filter.name, filter.resource_type, *filter.principal);
+    }
+
+    const AclTable& table_;
     std::int64_t budget_ = 500'000; ///< The remaining number of comparisons.
 };
 
