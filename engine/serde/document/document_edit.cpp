@@ -38,6 +38,12 @@ std::optional<std::string> with_json_list(std::string_view text, const DocumentN
     return edited.insert(end, separator + "\n  \"" + list.key + "\": " + value);
 }
 
+/// Puts `block` in place of the lines [first, end).
+struct LineReplacement {
+    std::size_t first = 0, end = 0;
+    std::string block;
+};
+
 /// A YAML text in block style. Lines count from 0.
 class YamlLines {
 public:
@@ -89,16 +95,20 @@ public:
         return end;
     }
 
-    /// Returns the text with `block` instead of the lines [first, end).
-    std::string replaced(std::size_t first, std::size_t end, std::string block) const {
+    /// REQUIRES: the replacements are in the order of their lines.
+    std::string replaced(std::vector<LineReplacement> replacements) const {
         std::string text;
-        for (std::size_t line = 0; line < first; ++line) text += lines_[line];
+        std::size_t line = 0;
+        for (auto& [first, end, block] : replacements) {
+            for (; line < first; ++line) text += lines_[line];
 
-        if (!text.empty() && !text.ends_with('\n')) block.insert(0, 1, '\n');
-        if (lines_.front().ends_with("\r\n")) boost::replace_all(block, "\n", "\r\n");
-        text += block;
+            if (!text.empty() && !text.ends_with('\n')) block.insert(0, 1, '\n');
+            if (lines_.front().ends_with("\r\n")) boost::replace_all(block, "\n", "\r\n");
+            text += block;
+            line = std::max(line, end);
+        }
 
-        for (std::size_t line = end; line < size(); ++line) text += lines_[line];
+        for (; line < size(); ++line) text += lines_[line];
         return text;
     }
 
@@ -112,9 +122,9 @@ std::string yaml_item_text(const ListEdit& edit, std::size_t columns) {
     return indent + "- " + print_nested(*edit.item, DocumentFormat::yaml, indent + "  ") + '\n';
 }
 
-/// Replaces only the edited item. Fails unless the list is [] or in block style.
-std::optional<std::string> with_yaml_item(std::string_view text, const DocumentNode& old,
-                                          const ListEdit& edit) {
+/// Replaces only the edited items. Fails unless the list is [] or in block style.
+std::optional<std::string> with_yaml_items(std::string_view text, const DocumentNode& old,
+                                           const DocumentNode& list, const std::vector<ListEdit>& edits) {
     constexpr std::string_view empty_list = " []";
 
     const YamlLines lines(text);
@@ -124,30 +134,36 @@ std::optional<std::string> with_yaml_item(std::string_view text, const DocumentN
     if (colon == text.npos) return std::nullopt;
     const std::size_t value_start = key_start + colon + 1;
 
+    std::vector<LineReplacement> replacements;
     if (old.children.empty()) {
         if (!text.substr(value_start).starts_with(empty_list)) return std::nullopt;
         const std::size_t end = lines.end_of_block(key_line);
-        return lines.replaced(end, end, yaml_item_text(edit, lines.indent(key_line) + 2))
-            .erase(value_start, empty_list.size());
+        for (const ListEdit& edit : edits)
+            replacements.push_back({end, end, yaml_item_text(edit, lines.indent(key_line) + 2)});
+        return lines.replaced(std::move(replacements)).erase(value_start, empty_list.size());
     }
 
-    const bool appends = edit.index == old.children.size();
-    const std::size_t first = lines.line_of_item(appends ? old.children.back() : old.children[edit.index]);
-    if (first <= key_line || !lines.starts_item(first)) return std::nullopt;
+    for (const ListEdit& edit : edits) {
+        const bool appends = edit.index == old.children.size();
+        const std::size_t first =
+            lines.line_of_item(appends ? old.children.back() : old.children[edit.index]);
+        if (first <= key_line || !lines.starts_item(first)) return std::nullopt;
 
-    const std::size_t end = lines.end_of_block(first);
-    std::string edited =
-        lines.replaced(appends ? end : first, end, yaml_item_text(edit, lines.indent(first)));
-    if (!edit.item && old.children.size() == 1) edited.insert(value_start, empty_list);
+        const std::size_t end = lines.end_of_block(first);
+        replacements.push_back({appends ? end : first, end, yaml_item_text(edit, lines.indent(first))});
+    }
+
+    std::string edited = lines.replaced(std::move(replacements));
+    if (list.children.empty()) edited.insert(value_start, empty_list);
     return edited;
 }
 
 /// Replaces the whole list only if it must, and if no comment is lost.
 std::optional<std::string> with_yaml_list(std::string_view text, const DocumentNode& root,
-                                          const DocumentNode& list, const ListEdit& edit) {
+                                          const DocumentNode& list, const std::vector<ListEdit>& edits) {
     const YamlLines lines(text);
-    const DocumentNode* old = root.find(edit.key);
-    if (auto edited = old ? with_yaml_item(text, *old, edit) : std::nullopt) return edited;
+    const DocumentNode* old = root.find(list.key);
+    if (auto edited = old ? with_yaml_items(text, *old, list, edits) : std::nullopt) return edited;
 
     const std::size_t first = lines.line_of(old ? *old : root.children.back());
     if (old && lines.may_have_comment(first, lines.end_of_block(first))) return std::nullopt;
@@ -155,28 +171,47 @@ std::optional<std::string> with_yaml_list(std::string_view text, const DocumentN
     const std::string indent(lines.indent(first), ' ');
     const DocumentNode member{.kind = DocumentNode::Kind::map, .children = {list}};
     const std::string block = indent + print_nested(member, DocumentFormat::yaml, indent) + '\n';
-    return old ? lines.replaced(first, lines.end_of_block(first), block)
-               : lines.replaced(lines.size(), lines.size(), block);
+    return old ? lines.replaced({{first, lines.end_of_block(first), block}})
+               : lines.replaced({{lines.size(), lines.size(), block}});
+}
+
+/// REQUIRES: the edits are sorted by index, and none is beyond the end.
+std::vector<DocumentNode> edited_items(std::vector<DocumentNode> old, const std::vector<ListEdit>& edits) {
+    std::vector<DocumentNode> items;
+    std::size_t next = 0;
+    for (const ListEdit& edit : edits) {
+        for (; next < edit.index; ++next) items.push_back(std::move(old[next]));
+        if (edit.item) items.push_back(*edit.item);
+        next = edit.index + 1;
+    }
+
+    for (; next < old.size(); ++next) items.push_back(std::move(old[next]));
+    return items;
 }
 
 } // namespace
 
 std::optional<std::string> edit_document_list(std::string_view text, const ListEdit& edit) {
+    return edit_document_items(text, {edit});
+}
+
+std::optional<std::string> edit_document_items(std::string_view text, std::vector<ListEdit> edits) {
+    std::ranges::stable_sort(edits, {}, &ListEdit::index);
+    const std::string& key = edits.front().key;
+
     const bool is_json = format_of_text(text) == DocumentFormat::json;
     const auto root = parse_tree(text);
     if (!root || root->kind != DocumentNode::Kind::map || (!is_json && root->children.empty()))
         return std::nullopt;
 
     DocumentNode expected = *root;
-    if (!expected.find(edit.key)) expected.add(edit.key, DocumentNode::Kind::list);
-    DocumentNode& list = *std::ranges::find(expected.children, edit.key, &DocumentNode::key);
-    if (list.kind != DocumentNode::Kind::list || edit.index > list.children.size()) return std::nullopt;
+    if (!expected.find(key)) expected.add(key, DocumentNode::Kind::list);
+    DocumentNode& list = *std::ranges::find(expected.children, key, &DocumentNode::key);
+    if (list.kind != DocumentNode::Kind::list || edits.back().index > list.children.size())
+        return std::nullopt;
+    list.children = edited_items(std::move(list.children), edits);
 
-    auto place = list.children.begin() + static_cast<std::ptrdiff_t>(edit.index);
-    if (place != list.children.end()) place = list.children.erase(place);
-    if (edit.item) list.children.insert(place, *edit.item);
-
-    auto edited = is_json ? with_json_list(text, list) : with_yaml_list(text, *root, list, edit);
+    auto edited = is_json ? with_json_list(text, list) : with_yaml_list(text, *root, list, edits);
     if (!edited) return std::nullopt;
 
     const auto actual = parse_tree(*edited);

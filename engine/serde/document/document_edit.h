@@ -5,6 +5,7 @@
 #include "serde/document/document_tree.h"
 
 #include <optional>
+#include <vector>
 
 namespace serde {
 
@@ -16,5 +17,8 @@ struct ListEdit {
 
 /// Returns nullopt if the new text would not parse as intended, as when the item defines a YAML anchor.
 std::optional<std::string> edit_document_list(std::string_view text, const ListEdit& edit);
+/// Makes several edits at the cost of one. Each index refers to the old list.
+/// REQUIRES: at least one edit, all with the same key, and no index twice, except to append.
+std::optional<std::string> edit_document_items(std::string_view text, std::vector<ListEdit> edits);
 
 } // namespace serde

@@ -3,6 +3,7 @@
 #include "api/documents/resource_diff.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace router {
 namespace {
@@ -55,10 +56,16 @@ void TemplateService::plan(const api::ClusterResources& resources, bool prune, c
 }
 
 TemplateService::Step TemplateService::template_step(api::ResourceChange change,
-                                                     const api::Command& command) {
+                                                     const std::shared_ptr<Batch>& batch) {
+    const auto run = [this, batch](const Responder::Callback& done) {
+        if (std::exchange(batch->is_written, true)) return done(api::Done());
+        const auto written = store_().change(batch->saved, batch->removed);
+        if (!written) return done(api::Failed(written.error()));
+        done(api::Done());
+    };
     return {.change = std::move(change),
             .check = std::bind_front(check_step_response, std::string()),
-            .run = [this, command](const Responder::Callback& done) { done(store_().respond(command)); }};
+            .run = run};
 }
 
 base::Result<TemplateService::Plan>
@@ -71,6 +78,7 @@ TemplateService::plan_templates(const std::vector<serde::RecordTemplate>& declar
     if (!saved) return saved.error();
 
     Plan planned;
+    const auto batch = std::make_shared<Batch>();
     for (const serde::RecordTemplate& record : declared) {
         const auto old = std::ranges::find(*saved, record.name, name_of);
         if (old != saved->end() && *old == record) continue;
@@ -82,14 +90,16 @@ TemplateService::plan_templates(const std::vector<serde::RecordTemplate>& declar
             change.note =
                 "Template " + record.name + " is not saved, because there is no cluster file or context.";
         }
-        planned.steps.push_back(template_step(change, api::SaveTemplate{record, true}));
+        batch->saved.push_back(record);
+        planned.steps.push_back(template_step(change, batch));
     }
 
     for (const serde::RecordTemplate& record : *saved) {
         if (std::ranges::count(declared, record.name, name_of) > 0) continue;
 
         const StepAction action = prune ? StepAction::remove : StepAction::keep;
-        planned.steps.push_back(template_step({action, type, record.name}, api::DeleteTemplate{record.name}));
+        if (prune) batch->removed.push_back(record.name);
+        planned.steps.push_back(template_step({action, type, record.name}, batch));
     }
     return planned;
 }

@@ -28,7 +28,14 @@ private:
     void add_to_dump(api::ResourcesResponse dump, const Responder::Callback& callback) override;
 
     base::Result<Plan> plan_templates(const std::vector<serde::RecordTemplate>& declared, bool prune);
-    Step template_step(api::ResourceChange change, const api::Command& command);
+    /// The changes of all steps of one plan. The first step writes them, because each write costs as much as
+    /// the whole file.
+    struct Batch {
+        std::vector<serde::RecordTemplate> saved;
+        std::vector<std::string> removed;
+        bool is_written = false;
+    };
+    Step template_step(api::ResourceChange change, const std::shared_ptr<Batch>& batch);
 
     void plan_next_seed(const PlanningPtr& planning);
     void on_seed_planned(const PlanningPtr& planning, const api::TopicSpec& topic,

@@ -17,6 +17,8 @@ using base::ErrorCategory;
 
 namespace {
 
+using ListEdits = std::vector<serde::ListEdit>;
+
 struct TemplateFile {
     std::string text = "version: 1\n";
     std::vector<serde::RecordTemplate> templates;
@@ -64,13 +66,13 @@ base::Result<> rewrite_cluster_file(const fs::path& path, const std::string& tex
 }
 
 base::Result<> write_template_edit(const TemplateStore& store, const TemplateFile& old,
-                                   const serde::ListEdit& edit) {
+                                   const ListEdits& edits) {
     const auto refuse = [&](const std::string& why) {
         return base::Error(ErrorCategory::invalid_argument,
                            fmt::format("{} was not changed, because {}", store.file.string(), why));
     };
 
-    const auto text = serde::edit_document_list(old.text, edit);
+    const auto text = serde::edit_document_items(old.text, edits);
     if (!text) return refuse("it would be too large, or its YAML cannot be edited safely. Use an editor.");
 
     base::Result<> valid = store.check_text ? store.check_text(*text) : base::Result<>();
@@ -81,10 +83,10 @@ base::Result<> write_template_edit(const TemplateStore& store, const TemplateFil
     return rewrite_cluster_file(store.file, *text);
 }
 
-/// Reads the file and applies the edit that `choose_edit` returns, while other writers wait.
+/// Reads the file and applies the edits that `choose_edit` returns, while other writers wait.
 base::Result<>
 edit_template_file(const TemplateStore& store,
-                   const std::function<base::Result<serde::ListEdit>(const TemplateFile&)>& choose_edit) {
+                   const std::function<base::Result<ListEdits>(const TemplateFile&)>& choose_edit) {
     if (store.file.empty()) {
         return base::Error(ErrorCategory::not_supported,
                            "Templates are saved in a cluster file, a data folder or a context, and this "
@@ -112,6 +114,7 @@ edit_template_file(const TemplateStore& store,
     if (!old) return old.error();
     const auto edit = choose_edit(*old);
     if (!edit) return edit.error();
+    if (edit->empty()) return {};
     return write_template_edit(store, *old, *edit);
 }
 
@@ -126,25 +129,42 @@ base::Result<std::vector<serde::RecordTemplate>> TemplateStore::load() const {
 base::Result<> TemplateStore::save(const api::SaveTemplate& command) const {
     if (const auto valid = serde::check_storable(command.record); !valid) return valid;
 
-    return edit_template_file(*this, [&](const TemplateFile& old) -> base::Result<serde::ListEdit> {
+    return edit_template_file(*this, [&](const TemplateFile& old) -> base::Result<ListEdits> {
         const std::size_t index = old.index_of(command.record.name);
         if (index < old.templates.size() && !command.replace) {
             return base::Error(ErrorCategory::refused,
                                fmt::format("Template {} already exists. Replace it, or choose another name.",
                                            command.record.name));
         }
-        return serde::ListEdit{serde::templates_key, index, serde::template_node(command.record)};
+        return ListEdits{{serde::templates_key, index, serde::template_node(command.record)}};
     });
 }
 
 base::Result<> TemplateStore::remove(const std::string& name) const {
-    return edit_template_file(*this, [&](const TemplateFile& old) -> base::Result<serde::ListEdit> {
+    return edit_template_file(*this, [&](const TemplateFile& old) -> base::Result<ListEdits> {
         if (const auto found = serde::find_template(old.templates, name); !found) return found.error();
 
         const std::size_t index = old.index_of(name);
         if (index == old.templates.size())
             return base::Error(ErrorCategory::invalid_argument, "A built-in template cannot be deleted.");
-        return serde::ListEdit{serde::templates_key, index, std::nullopt};
+        return ListEdits{{serde::templates_key, index, std::nullopt}};
+    });
+}
+
+base::Result<> TemplateStore::change(const std::vector<serde::RecordTemplate>& saved,
+                                     const std::vector<std::string>& removed) const {
+    for (const serde::RecordTemplate& record : saved)
+        if (const auto valid = serde::check_storable(record); !valid) return valid;
+
+    return edit_template_file(*this, [&](const TemplateFile& old) -> base::Result<ListEdits> {
+        ListEdits edits;
+        for (const serde::RecordTemplate& record : saved)
+            edits.push_back({serde::templates_key, old.index_of(record.name), serde::template_node(record)});
+        for (const std::string& name : removed) {
+            if (const std::size_t index = old.index_of(name); index < old.templates.size())
+                edits.push_back({serde::templates_key, index, std::nullopt});
+        }
+        return edits;
     });
 }
 

@@ -21,6 +21,9 @@ struct TemplateStore {
     base::Result<std::vector<serde::RecordTemplate>> load() const;
     base::Result<> save(const api::SaveTemplate& command) const;
     base::Result<> remove(const std::string& name) const;
+    /// Saves or replaces some templates, and removes others if they exist, in one write.
+    base::Result<> change(const std::vector<serde::RecordTemplate>& saved,
+                          const std::vector<std::string>& removed) const;
 
     /// REQUIRES: `command` is one of api::TemplateCommands.
     api::ResponseBody respond(const api::Command& command) const;

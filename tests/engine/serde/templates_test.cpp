@@ -104,6 +104,21 @@ private slots:
                  "templates: [] # ours\n");
         QVERIFY(!serde::edit_document_list("templates: [{name: a}] # ours\n", remove));
     }
+    void several_items_are_edited_at_once_and_the_other_comments_stay() {
+        const auto edit = [](std::size_t index, const char* name) {
+            serde::DocumentNode item{.kind = serde::DocumentNode::Kind::map};
+            item.add("name", serde::DocumentNode::Kind::string, name);
+            return serde::ListEdit{"templates", index, item};
+        };
+        const auto removal = [](std::size_t index) { return serde::ListEdit{"templates", index, {}}; };
+        const std::string text = "templates:\n- name: a\n- name: b # ours\n- name: c\nversion: 1\n";
+
+        QCOMPARE(
+            serde::edit_document_items(text, {edit(3, "d"), edit(2, "x"), removal(0), edit(3, "e")}).value(),
+            "templates:\n- name: b # ours\n- name: x\n- name: d\n- name: e\nversion: 1\n");
+        QCOMPARE(serde::edit_document_items(text, {removal(0), removal(1), removal(2)}).value(),
+                 "templates: []\nversion: 1\n");
+    }
 };
 
 RIPARIUM_TEST(TemplatesTest)
