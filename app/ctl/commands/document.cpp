@@ -224,8 +224,13 @@ int dump_document(const Invocation& call) {
         api::document_of(*dump, selection && selection->context ? selection->context->name : "");
     print_dump_warnings(dump->warnings, "Warning");
     print_dump_warnings(exported.notes, "Note");
-    return print(local::print_cluster_document(
-        exported.document, call.wants_json() ? serde::DocumentFormat::json : serde::DocumentFormat::yaml));
+    const std::string text = local::print_cluster_document(
+        exported.document, call.wants_json() ? serde::DocumentFormat::json : serde::DocumentFormat::yaml);
+    if (const int code = print(text)) return code;
+
+    // It is printed anyway, so that the user can correct or divide it.
+    const auto readable = local::check_readable(text);
+    return readable ? 0 : report_failure(printable(readable.error().detail));
 }
 
 struct ComparedCluster : api::ClusterResources {

@@ -32,7 +32,7 @@ api::SchemaSpec read_schema(const serde::DocumentField& item) {
 
     if (!item["file"] == !item["schema"])
         item.fail("a schema needs either a file or, in the key schema, its text.");
-    if (const auto field = item["schema"]) spec.definition.text = field.text();
+    if (const auto field = item["schema"]) spec.definition.text = field.long_text();
     if (const auto field = item["file"]) spec.file = field.text();
     spec.definition.type = item["type"] ? read_schema_enum<serde::SchemaType>(item["type"])
                                         : schema_type_of_file(spec.file).value_or(serde::SchemaType::avro);
@@ -166,7 +166,6 @@ bool has_json_schema_keyword(std::string_view text) {
 base::Result<> load_schemas(const std::filesystem::path& document, api::ClusterResources& resources) {
     if (!resources.schemas) return {};
 
-    constexpr std::size_t max_total_bytes = 16 << 20;
     platform::PosixDisk disk;
     std::error_code error;
     for (std::size_t i = 0, bytes = 0; i < resources.schemas->size(); ++i) {
@@ -186,8 +185,11 @@ base::Result<> load_schemas(const std::filesystem::path& document, api::ClusterR
 
         spec.definition.text = base::as_text(*content);
         bytes += spec.definition.text.size();
-        if (bytes > max_total_bytes)
-            return schema_error(resources, i, "the schema files add up to more than 16 MiB.");
+        if (bytes > serde::max_document_bytes) {
+            return schema_error(resources, i,
+                                fmt::format("the schema files add up to more than {} MiB.",
+                                            serde::max_document_bytes >> 20U));
+        }
 
         // Almost any JSON object is a valid JSON Schema, including a file of credentials.
         if (spec.definition.type == serde::SchemaType::json &&

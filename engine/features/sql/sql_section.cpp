@@ -18,7 +18,7 @@ void read_sql(const serde::DocumentField& section, api::ClusterResources& resour
         api::SqlScriptSpec& script = scripts.emplace_back();
         if (item.is(serde::DocumentNode::Kind::map)) {
             item.expect_keys({"text"});
-            script.text = item["text"].text();
+            script.text = item["text"].long_text();
         } else if (script.file = item.text(); !script.file.ends_with(".sql")) {
             item.fail("a file that ends in .sql is expected here, or statements in the key text.");
         }

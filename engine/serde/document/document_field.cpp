@@ -106,12 +106,17 @@ std::vector<DocumentField> DocumentField::items() const {
 }
 
 std::string DocumentField::text(bool may_be_empty) const {
+    std::string value = long_text(may_be_empty);
+    if (value.size() > INT16_MAX) fail("a string has at most 32,767 bytes.");
+    return value;
+}
+
+std::string DocumentField::long_text(bool may_be_empty) const {
     const bool is_scalar = is(FieldKind::number) || is(FieldKind::boolean);
     if (!expect(FieldKind::string, is_scalar ? "a string is expected here. Put the value in quotes."
                                              : "a string is expected here."))
         return {};
     if (node_->text.empty() && !may_be_empty) fail("this must not be empty.");
-    if (node_->text.size() > INT16_MAX) fail("a string has at most 32,767 bytes.");
     return node_->text;
 }
 

@@ -41,8 +41,10 @@ public:
     void expect_keys(const Words& known) const;
     std::vector<DocumentField> members() const;
     std::vector<DocumentField> items() const;
-    /// Requires a string that is not empty, unless `may_be_empty`.
+    /// Requires a string that is not empty, unless `may_be_empty`, and that fits into a Kafka request.
     std::string text(bool may_be_empty = false) const;
+    /// Like text(), but of any length.
+    std::string long_text(bool may_be_empty = false) const;
     std::int64_t integer(std::int64_t minimum, std::int64_t maximum) const;
     double positive_number() const;
     bool boolean() const;

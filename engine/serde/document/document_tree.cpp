@@ -21,12 +21,66 @@ namespace {
 
 using NodeKind = DocumentNode::Kind;
 
-bool has_too_many_values(std::string_view text, const YamlOptions& options) {
-    const auto is_indicator = [](char c) {
-        return std::string_view(",[{:?-").find(c) != std::string_view::npos;
-    };
-    return std::ranges::count_if(text, is_indicator) > options.max_indicators;
+constexpr std::size_t max_document_values = 1'000'000;
+
+/// Counts the values of JSON text without parsing it. An empty container counts twice.
+std::size_t count_json_values(std::string_view text) {
+    std::size_t count = 1;
+    bool is_in_string = false;
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        const char c = text[at];
+        if (c == '"')
+            is_in_string = !is_in_string;
+        else if (is_in_string)
+            at += c == '\\' ? 1U : 0U;
+        else if (c == ',' || c == '[' || c == '{')
+            ++count;
+    }
+    return count;
 }
+
+/// Thrown for YAML that may be valid, but exceeds a limit.
+struct YamlLimitExceeded : YAML::Exception {
+    using YAML::Exception::Exception;
+};
+
+/// Limits how far yaml-cpp reads beyond the last value that it has reported. It queues all tokens of a
+/// collection in brackets that could turn out to be a key.
+class YamlInput final : public std::stringbuf {
+public:
+    YamlInput(const std::string& text, std::ptrdiff_t max_indicators)
+        : std::stringbuf(text, std::ios::in), max_indicators_(max_indicators) {}
+
+    void on_value(const YAML::Mark& mark) {
+        if (mark.pos <= reported_.pos || mark.pos > gptr() - eback()) return;
+        unreported_indicators_ -= count_indicators(eback() + reported_.pos, eback() + mark.pos);
+        reported_ = mark;
+    }
+
+protected:
+    std::streamsize xsgetn(char* out, std::streamsize size) override {
+        const std::streamsize read = std::stringbuf::xsgetn(out, size);
+        unreported_indicators_ += count_indicators(out, out + read);
+        if (unreported_indicators_ > max_indicators_) {
+            throw YamlLimitExceeded(
+                reported_,
+                fmt::format("there are too many values in one pair of brackets. The limit is {} separators",
+                            max_indicators_));
+        }
+        return read;
+    }
+
+private:
+    static std::ptrdiff_t count_indicators(const char* first, const char* last) {
+        return std::count_if(first, last, [](char c) {
+            return c == ',' || c == '[' || c == '{' || c == ':' || c == '?' || c == '-';
+        });
+    }
+
+    const std::ptrdiff_t max_indicators_;
+    std::ptrdiff_t unreported_indicators_ = 0;
+    YAML::Mark reported_;
+};
 
 /// Builds the tree of JSON text that Boost.JSON has accepted, because that library reports no positions.
 class JsonTreeBuilder {
@@ -88,8 +142,8 @@ private:
 /// Its functions throw YAML::Exception when the text exceeds a limit or uses unsupported syntax.
 class YamlTreeBuilder final : public YAML::EventHandler {
 public:
-    YamlTreeBuilder(const RewrittenYaml& source, const YamlOptions& options)
-        : source_(source), options_(options) {}
+    YamlTreeBuilder(const RewrittenYaml& source, YamlInput& input, const YamlOptions& options)
+        : source_(source), input_(input), options_(options) {}
 
     DocumentNode root;
 
@@ -155,19 +209,26 @@ private:
         return map;
     }
     void charge(const YAML::Mark& mark, std::size_t text_bytes) {
+        input_.on_value(mark);
         bytes_ += sizeof(DocumentNode) + text_bytes;
         if (bytes_ > options_.max_mebibytes << 20U) {
-            throw YAML::Exception(
-                mark, fmt::format("its values and aliases take more than {} MiB", options_.max_mebibytes));
+            throw YamlLimitExceeded(
+                mark,
+                fmt::format("the file has too many values. With its aliases, they take more than {} MiB",
+                            options_.max_mebibytes));
         }
     }
+    [[noreturn]] void throw_too_deep(const YAML::Mark& mark) const {
+        throw YamlLimitExceeded(
+            mark, fmt::format("the nesting is too deep. The limit is {} levels", options_.max_depth));
+    }
     void charge_copy(const YAML::Mark& mark, const DocumentNode& node, std::size_t depth) {
-        if (depth > options_.max_depth) throw YAML::Exception(mark, "the nesting is too deep");
+        if (depth > options_.max_depth) throw_too_deep(mark);
         charge(mark, node.key.size() + node.text.size());
         for (const DocumentNode& child : node.children) charge_copy(mark, child, depth + 1);
     }
     void open(const YAML::Mark& mark, DocumentNode node, const std::string& tag, YAML::anchor_t anchor) {
-        if (open_.size() >= options_.max_depth) throw YAML::Exception(mark, "the nesting is too deep");
+        if (open_.size() >= options_.max_depth) throw_too_deep(mark);
         open_.push_back({mark, std::move(node), tag, anchor, std::nullopt});
     }
     void close() {
@@ -222,6 +283,7 @@ private:
     }
 
     const RewrittenYaml& source_;
+    YamlInput& input_;
     const YamlOptions options_;
     std::vector<OpenNode> open_;
     std::map<YAML::anchor_t, DocumentNode> anchors_;
@@ -234,9 +296,16 @@ int line_at(std::string_view text, std::size_t offset) {
 }
 
 base::Result<DocumentNode, SyntaxError> parse_json_tree(std::string_view text) {
+    if (count_json_values(text) > max_document_values) {
+        return SyntaxError{
+            1, fmt::format("the file has too many values. The limit is {}.", max_document_values)};
+    }
+
     boost::json::parser parser; // It limits the depth to 32.
     boost::system::error_code failed;
     const std::size_t read = parser.write(text, failed);
+    if (failed == boost::json::error::too_deep)
+        return SyntaxError{line_at(text, read), "the nesting is too deep. The limit is 32 levels."};
     if (failed)
         return SyntaxError{line_at(text, read), fmt::format("this is not valid JSON: {}.", failed.message())};
     return JsonTreeBuilder(text).value();
@@ -249,16 +318,18 @@ base::Result<DocumentNode, SyntaxError> parse_yaml_tree(std::string_view text, c
     // UTF-32, which have zero bytes and could hide the directive.
     if (const auto at = std::min(text.find("%TAG"), text.find('\0')); at != std::string_view::npos)
         return SyntaxError{line_at(text, at), "the file must be UTF-8, without a %TAG directive."};
-    if (has_too_many_values(text, options)) return SyntaxError{1, "the file has too many values."};
 
     const RewrittenYaml source = separate_block_scalar_headers(text);
     try {
-        std::istringstream stream(source.text);
+        YamlInput input(source.text, options.max_indicators);
+        std::istream stream(&input);
         YAML::Parser parser(stream);
-        YamlTreeBuilder builder(source, options);
+        YamlTreeBuilder builder(source, input, options);
         while (parser.HandleNextDocument(builder)) {
         }
         return std::move(builder.root);
+    } catch (const YamlLimitExceeded& error) {
+        return SyntaxError{source.original_line(std::max(error.mark.line + 1, 1)), error.msg + '.'};
     } catch (const YAML::Exception& error) {
         return SyntaxError{source.original_line(std::max(error.mark.line + 1, 1)),
                            fmt::format("this is not valid YAML: {}.", error.msg)};
@@ -292,9 +363,10 @@ DocumentFormat format_of_text(std::string_view text) {
 }
 
 base::Result<DocumentNode, SyntaxError> parse_tree(std::string_view text) {
-    if (text.size() > max_document_bytes) return SyntaxError{1, "the cluster file is larger than 4 MiB."};
-    if (has_too_many_values(text, {}))
-        return SyntaxError{1, "the cluster file has too many values. Divide it into several files."};
+    if (text.size() > max_document_bytes) {
+        return SyntaxError{1, fmt::format("the cluster file exceeds the limit of {} MiB. Divide it.",
+                                          max_document_bytes >> 20U)};
+    }
     text = without_byte_order_mark(text);
     return format_of_text(text) == DocumentFormat::json ? parse_json_tree(text) : parse_yaml_tree(text, {});
 }

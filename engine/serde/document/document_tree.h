@@ -9,7 +9,7 @@
 
 namespace serde {
 
-inline constexpr std::size_t max_document_bytes = 4U << 20U;
+inline constexpr std::size_t max_document_bytes = 64U << 20U;
 
 enum class DocumentFormat { json, yaml };
 
@@ -34,8 +34,9 @@ struct SyntaxError {
 
 struct YamlOptions {
     std::size_t max_depth = 32;
-    std::size_t max_mebibytes = 64; ///< Of the tree, after its aliases are expanded.
-    /// Limits the characters that can begin a value. yaml-cpp may hold a few hundred bytes for each.
+    std::size_t max_mebibytes = 192; ///< Of the tree, after its aliases are expanded.
+    /// Limits the characters that can begin a value, within what yaml-cpp reads ahead. It may hold a few
+    /// hundred bytes for each.
     std::ptrdiff_t max_indicators = 400'000;
     /// If set, `!Tag value` becomes a map whose only key is key_of_tag("Tag"). Otherwise tags are errors.
     std::string (*key_of_tag)(const std::string& tag) = nullptr;

@@ -90,11 +90,11 @@ class InvalidFiles(DocumentTest):
         for text, message in [
             (bomb, 'aliases'),
             ('a: &a [*a]', 'alias'),
-            ('a: ' + '[' * 5000, 'not valid YAML'),
+            ('a: ' + '[' * 5000, 'The limit is 32 levels'),
             (',', 'bad.yaml:1'),
             ('{"a":' * 5000, 'too deep'),
-            ('#' * (5 << 20), 'exceeds'),
-            ('a: [' + ',' * 500000, 'too many values'),
+            ('#' * (65 << 20), 'exceeds'),
+            ('[' + ',' * 500000, 'too many values'),
             ('topics: []\n---\ntopics: []', 'one document'),
             ('topics: !include x', 'tags'),
         ]:
@@ -344,6 +344,45 @@ class Starting(DocumentTest):
         self.assertIn('reads a password from $NOT_SET_ANYWHERE', done.stderr)
         self.assertIn('a.yaml:5: users[0].password_env: ', done.stderr)
         self.assertEqual(done.stdout, '')
+
+
+class LargeDumps(DocumentTest):
+    def serve(self, name):
+        self.enterContext(Server('--preset', 'single', '--schema-registry', '--data-dir', self.folder / name))
+
+    def test_many_and_large_schemas_are_dumped_and_applied_again(self):
+        fields = [{'name': f'f{i}', 'type': ['null', 'string'], 'default': None} for i in range(2000)]
+        schemas = [
+            {'subject': f's{i}', 'schema': json.dumps({'type': 'record', 'name': f'R{i}', 'fields': fields})}
+            for i in range(50)
+        ]
+        self.serve('a.data')
+        self.ctl('apply', '-f', self.write('a.json', {'schemas': schemas}), '-d', 'a.data')
+
+        for name, options in ('dump.yaml', []), ('dump.json', ['-o', 'json']):
+            text = self.ctl('dump', '-d', 'a.data', *options).stdout
+            self.assertGreater(len(text), 5_000_000)
+            self.assertIn(
+                'No changes', self.ctl('apply', '-f', self.write(name, text), '-d', 'a.data').stdout
+            )
+
+    def test_many_acls_of_one_resource_and_many_templates_are_pruned(self):
+        acls = [{'principal': f'User:{i}', 'group': 'shared', 'operations': ['read']} for i in range(3000)]
+        templates = [{'name': f't{i}', 'value': 'a'} for i in range(1000)]
+        self.serve('a.data')
+
+        for count in 3000, 1:
+            file = self.write('a.json', {'acls': acls[:count], 'templates': templates[:count]})
+            self.ctl('apply', '-f', file, '--prune', '--yes', '-d', 'a.data')
+            dump = json.loads(self.ctl('dump', '-o', 'json', '-d', 'a.data').stdout)
+            self.assertEqual((len(dump['acls']), len(dump['templates'])), (count, min(count, 1000)))
+
+    def test_a_dump_that_cannot_be_applied_fails_and_says_why(self):
+        self.serve('a.data')
+        self.ctl('user', 'create', 'ANONYMOUS', '-d', 'a.data')
+        done = self.ctl('dump', '-d', 'a.data', code=1)
+        self.assertIn('name: ANONYMOUS', done.stdout)
+        self.assertIn('cannot be applied: users[0].name', done.stderr)
 
 
 class Applying(DocumentTest):

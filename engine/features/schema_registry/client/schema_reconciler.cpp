@@ -360,7 +360,11 @@ base::Result<std::vector<api::SchemaSpec>> dump_schemas(RegistryClient& client, 
             if (it.deleted) continue;
 
             bytes += sizeof it + subject.name.size() + size_of(it.definition);
-            if (bytes > max_result_bytes) return unexpected_response();
+            if (bytes > max_result_bytes) {
+                return base::Error(base::ErrorCategory::invalid_argument,
+                                   fmt::format("The schemas exceed the limit of {} MiB for a dump.",
+                                               max_result_bytes >> 20U));
+            }
 
             specs.push_back({subject.name,
                              it.definition,

@@ -50,8 +50,10 @@ api::TemplateSeed read_template_seed(const DocumentField& field, const ClusterRe
         field["template"].fail(found.error().detail);
 
     if (serde::template_size(seed.records.source) * static_cast<std::size_t>(seed.count) >
-        max_template_bytes_rendered)
-        field["count"].fail("this seed is too large. Send more with 'ripariumctl produce --template'.");
+        max_template_bytes_rendered) {
+        field["count"].fail("this seed is too large: the template's size times the count is at most 256 MiB. "
+                            "Send more with 'ripariumctl produce --template'.");
+    }
     return seed;
 }
 

@@ -189,6 +189,12 @@ std::string print_cluster_document(const api::ClusterDocument& document, serde::
     return serde::print_tree(root, format);
 }
 
+Result<> check_readable(std::string_view text) {
+    const auto document = parse_cluster_document(text, {}, false);
+    if (document) return {};
+    return Error(document.error(), "This dump cannot be applied: " + document.error().detail);
+}
+
 Result<> save_cluster_document(const fs::path& path, const api::ClusterDocument& document) {
     std::error_code error;
     const fs::path file = fs::absolute(path, error);
@@ -202,10 +208,11 @@ Result<> save_cluster_document(const fs::path& path, const api::ClusterDocument&
     }
 
     const bool is_yaml = path.extension() == ".yaml" || path.extension() == ".yml";
-    return write_document_text(
-        file,
-        print_cluster_document(saved, is_yaml ? serde::DocumentFormat::yaml : serde::DocumentFormat::json),
-        document.layout && has_secret(*document.layout));
+    const std::string text =
+        print_cluster_document(saved, is_yaml ? serde::DocumentFormat::yaml : serde::DocumentFormat::json);
+    if (saved.resources.topics)
+        if (const auto readable = check_readable(text); !readable) return readable;
+    return write_document_text(file, text, document.layout && has_secret(*document.layout));
 }
 
 Result<> check_document_text(std::string_view text) {

@@ -20,10 +20,13 @@ inline constexpr const char* document_suffix = ".riparium";
 /// Also checks the seed files, which must be in the document's folder or below it, and reads the passwords
 /// from the environment. The password of a missing variable stays unset.
 base::Result<api::ClusterDocument> load_cluster_document(const std::filesystem::path& path);
-/// Replaces the file atomically, with YAML if its extension is .yaml or .yml and otherwise with JSON.
+/// Replaces the file atomically, with YAML if its extension is .yaml or .yml and otherwise with JSON. A dump
+/// that fails check_readable() is not written.
 base::Result<> save_cluster_document(const std::filesystem::path& path, const api::ClusterDocument& document);
 /// The text never contains the users' passwords.
 std::string print_cluster_document(const api::ClusterDocument& document, serde::DocumentFormat format);
+/// Fails if printed text cannot be read again. A cluster can hold more, and other names, than a file.
+base::Result<> check_readable(std::string_view text);
 
 /// Requires a layout, and checks everything that needs no other file. An error starts with the field.
 base::Result<> check_document_text(std::string_view text);
