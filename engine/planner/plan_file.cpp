@@ -38,8 +38,12 @@ std::string plan_entry_text(const PartitionMove& move) {
 
 base::Result<base::Json> parse_plan_json(std::string_view text) {
     const auto starts_value = [](char c) { return c == ',' || c == '[' || c == '{'; };
-    if (text.size() > max_plan_file_mib << 20 || std::ranges::count_if(text, starts_value) > max_plan_values)
-        return malformed_plan("The plan is too large. Split it by topic.");
+    if (text.size() > max_plan_file_mib << 20 ||
+        std::ranges::count_if(text, starts_value) > max_plan_values) {
+        return malformed_plan(
+            fmt::format("The plan is too large: the limits are {} MiB and {} values. Split it by topic.",
+                        max_plan_file_mib, max_plan_values));
+    }
     if (text.starts_with("Current partition replica assignment"))
         return malformed_plan("This is the whole output of Kafka's tool. Keep only the line of JSON to run.");
 

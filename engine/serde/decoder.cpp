@@ -1,9 +1,11 @@
 #include "serde/decoder.h"
 
 #include "base/utf8.h"
+#include "serde/avro/operations.h"
 #include "serde/byte_reader.h"
 #include "serde/json_writer.h"
 #include "serde/message_pack.h"
+#include "serde/protobuf/wire_format.h"
 
 #include <cmath>
 #include <fmt/format.h>
@@ -271,6 +273,24 @@ std::optional<JsonTree> Decoded::tree() const {
     auto parsed = JsonTree::parse(std::string(without_byte_order_mark(text)));
     if (auto* found = std::get_if<JsonTree>(&parsed)) return std::move(*found);
     return {};
+}
+
+std::string phrase(const Decoded::FailedAttempt& attempt) {
+    const auto with_limit = [&](auto limit, std::string_view unit) {
+        return fmt::format("{} (the limit is {} {})", phrase(attempt.problem), limit, unit);
+    };
+
+    if (attempt.problem.why == Problem::Why::too_deep) {
+        if (attempt.format == Format::json) return with_limit(JsonLimits().max_depth, "levels");
+        if (attempt.format == Format::avro) return with_limit(avro::max_json_depth, "levels");
+        if (attempt.format == Format::protobuf) return with_limit(protobuf::max_message_depth, "levels");
+        return with_limit(max_value_depth, "levels");
+    }
+    if (attempt.problem.why == Problem::Why::too_many_values) {
+        if (attempt.format == Format::json) return with_limit(JsonLimits().max_nodes, "values");
+        if (attempt.format == Format::protobuf) return with_limit(protobuf::max_record_fields, "fields");
+    }
+    return phrase(attempt.problem);
 }
 
 bool Decoded::may_hide_fields() const {

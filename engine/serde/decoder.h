@@ -63,6 +63,9 @@ struct Decoded {
     bool is_undecodable_frame() const { return frame && !frame->doubtful && !tried.empty(); }
 };
 
+/// Like phrase() of the problem, but also names the format's limit, if that was exceeded.
+std::string phrase(const Decoded::FailedAttempt& attempt);
+
 /// What a decoder needs, besides its bytes, to find the schema of a key or value.
 struct DecodeContext {
     const SchemaCache* schemas = nullptr;

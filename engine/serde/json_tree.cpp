@@ -227,6 +227,12 @@ private:
     bool add_node(JsonKind kind, std::size_t from) {
         if (tree_.nodes_.size() >= limits_.max_nodes) return fail_parse(Why::too_many_values);
 
+        // Growing a large list would hold two copies of it. Reserved pages take no memory until they are
+        // used.
+        constexpr std::size_t many_nodes = 500'000, min_bytes_per_node = 2;
+        if (tree_.nodes_.size() == many_nodes)
+            tree_.nodes_.reserve(std::min(limits_.max_nodes, tree_.text_.size() / min_bytes_per_node + 1));
+
         JsonTree::Node node;
         node.kind = kind;
         node.raw_at = static_cast<std::uint32_t>(from);

@@ -18,7 +18,7 @@ enum class JsonKind { object, array, string, number, boolean, null };
 
 struct JsonLimits {
     std::size_t max_depth = 512;
-    std::size_t max_nodes = 1'000'000;
+    std::size_t max_nodes = 5'500'000; ///< More than fit into a record of 10 MiB. Each takes 40 bytes.
 };
 
 class JsonTree {

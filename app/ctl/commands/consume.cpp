@@ -305,7 +305,7 @@ private:
         if (++decode_failures_ == 1) {
             first_decode_failure_ =
                 fmt::format("in partition {}, offset {}: no {}, {}", record.partition, record.offset,
-                            name(read.tried.front().format), phrase(read.tried.front().problem));
+                            name(read.tried.front().format), phrase(read.tried.front()));
         }
         return read;
     }

@@ -23,7 +23,7 @@ std::string why_undecodable(const Decoded& decoded) {
         return "its schema is not available" + (has_cause ? " (" + decoded.schema->error + ")" : "");
     }
     return fmt::format("it cannot be read as {}: {}", name(decoded.tried.front().format),
-                       phrase(decoded.tried.front().problem));
+                       phrase(decoded.tried.front()));
 }
 
 /// A payload's JSON, and what that JSON does not preserve.

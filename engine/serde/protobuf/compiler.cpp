@@ -4,6 +4,8 @@
 #include "serde/protobuf/options.h"
 #include "serde/protobuf/printer.h"
 
+#include <fmt/format.h>
+
 namespace serde::protobuf {
 namespace {
 
@@ -49,8 +51,12 @@ private:
 
         imported_bytes_ += content->bytes.size();
         if (++imports_ > max_dependencies || imported_bytes_ > max_dependency_bytes ||
-            open_.size() > max_import_depth || open_bytes_ + content->bytes.size() > max_open_bytes)
-            importer.fail(token, "there are too many imports, or they are too large");
+            open_.size() > max_import_depth || open_bytes_ + content->bytes.size() > max_open_bytes) {
+            importer.fail(token, fmt::format("there are too many imports, or they are too large: the limits "
+                                             "are {} with {} MiB, and a chain of {} with {} MiB",
+                                             max_dependencies, max_dependency_bytes >> 20U, max_import_depth,
+                                             max_open_bytes >> 20U));
+        }
 
         try {
             add_file(path, *content);

@@ -3,6 +3,7 @@
 #include "base/utf8.h"
 #include "serde/protobuf/wire_format.h"
 
+#include <fmt/format.h>
 #include <google/protobuf/io/zero_copy_stream_impl_lite.h>
 
 namespace serde::protobuf {
@@ -156,7 +157,10 @@ void ProtoFile::count_range_checks(const pb::Message& type, int ranges, int memb
 }
 
 void ProtoFile::declare_message(pb::DescriptorProto& message, const Declaration& parent, int depth) {
-    if (depth > max_nested_messages) fail(token_of(&message), "the schema is nested too deeply");
+    if (depth > max_nested_messages) {
+        fail(token_of(&message),
+             fmt::format("the schema is nested too deeply: the limit is {} messages", max_nested_messages));
+    }
     count_range_checks(message, message.reserved_range_size() + message.extension_range_size(),
                        message.field_size());
 

@@ -1,5 +1,6 @@
 #include "serde/protobuf/source_text.h"
 
+#include <fmt/format.h>
 #include <google/protobuf/io/zero_copy_stream_impl_lite.h>
 
 namespace serde::protobuf {
@@ -22,7 +23,10 @@ public:
 
             if (at(i) == "{") scopes_.push_back({.is_value = scopes_.back().is_value || at(i - 1) == "="});
             if (at(i) == "}" && scopes_.size() > 1) scopes_.pop_back();
-            if (scopes_.size() > max_brace_depth) fail(i, "the schema is nested too deeply");
+            if (scopes_.size() > max_brace_depth) {
+                fail(i,
+                     fmt::format("the schema is nested too deeply: the limit is {} braces", max_brace_depth));
+            }
             if ((weight += token_weight + scopes_.size()) > max_weighted_tokens)
                 fail(i, "the schema is too large");
 

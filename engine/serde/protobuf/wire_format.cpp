@@ -7,8 +7,8 @@
 namespace serde::protobuf {
 namespace {
 
-/// A step is one declared field of a visited message. The budget allows 1,000,000 fields in a record.
-constexpr std::size_t steps_per_field = 32, max_steps = 1'000'000 * steps_per_field;
+/// A step is one declared field of a visited message.
+constexpr std::size_t steps_per_field = 32, max_steps = max_record_fields * steps_per_field;
 
 void drop_overwritten_members(const MessageType& type, std::vector<WireField>& fields) {
     struct Winner {

@@ -7,6 +7,7 @@
 namespace serde::protobuf {
 
 /// The nesting limit of a record, as in libprotobuf.
+inline constexpr std::size_t max_record_fields = 1'000'000;
 inline constexpr int max_message_depth = 100;
 inline constexpr std::uint32_t max_field_number = (1U << 29U) - 1;
 

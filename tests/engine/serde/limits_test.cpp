@@ -2,6 +2,7 @@
 
 #include "samples.h"
 #include "serde/decoder.h"
+#include "serde/document/document_tree.h"
 #include "serde/protobuf/protobuf_schema.h"
 #include "serde/record_file.h"
 #include "support/resource_usage.h"
@@ -53,6 +54,7 @@ private slots:
         const auto decoder = decoder_for("protobuf", "a.proto", "message M { optional int32 a = 1; }");
         const auto decoded = decoded_within_limits(*decoder, repeated_text("\x08\x01", 20'000'000));
         QCOMPARE(decoded.tried.at(0).problem.why, serde::Problem::Why::too_many_values);
+        VERIFY_CONTAINS(serde::phrase(decoded.tried.at(0)), "the limit is 1000000 fields");
         QCOMPARE(decoded_within_limits(*decoder, repeated_text("\x08\x01", 500'000)).text,
                  std::string(R"({"a":1})"));
     }
@@ -108,6 +110,27 @@ private slots:
         const auto decoded = decoded_within_limits(serde::Decoder(serde::Format::json),
                                                    '[' + repeated_text("0,", 10'000'000) + "0]");
         QCOMPARE(decoded.tried.at(0).problem.why, serde::Problem::Why::too_many_values);
+    }
+    void the_densest_json_of_10_mib_has_a_tree() {
+        const std::size_t count = (10 << 20) / 2 - 1;
+        const auto decoded = decoded_within_limits(serde::Decoder(serde::Format::json),
+                                                   '[' + repeated_text("0,", count - 1) + "0]");
+        QVERIFY(decoded.json);
+        QCOMPARE(decoded.tree().value().node(0).child_count, count);
+    }
+    void a_cluster_file_costs_bounded_time_and_memory() {
+        const std::pair<std::string, const char*> files[] = {
+            {'[' + repeated_text("a,\n", 10'000'000) + ']', "400000 separators"},
+            {"- " + repeated_text("[a, ", 10'000'000), "400000 separators"},
+            {R"({"a": [)" + repeated_text("0,", 10'000'000) + "0]}", "The limit is 1000000"},
+            {std::string(65 << 20, ' '), "64 MiB"}};
+
+        for (const auto& [text, limit] : files) {
+            std::string error;
+            const auto parse = [&error, &file = text] { error = serde::parse_tree(file).error().message; };
+            FOR_CASE(limit, QCOMPARE(parser_violation(parse), std::string()));
+            VERIFY_CONTAINS(error, limit);
+        }
     }
     void a_csv_row_has_a_limited_size() {
         for (const std::string& text :

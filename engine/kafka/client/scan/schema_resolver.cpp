@@ -75,8 +75,10 @@ void SchemaResolver::expire_failures(base::Instant now) {
 
 std::string SchemaResolver::explain(const serde::Decoded& decoded) const {
     if (decoded.format != serde::Format::hex) {
-        return "The data is malformed JSON, or is too large or too deeply nested to read its fields. Search "
-               "for the value as text.";
+        return fmt::format(
+            "The data is malformed JSON, or exceeds the limit of {} values or {} levels. Search "
+            "for the value as text.",
+            serde::JsonLimits().max_nodes, serde::JsonLimits().max_depth);
     }
     if (!decoded.frame) return "The data names no schema. Choose the format that it was written in.";
     if (decoded.frame->framing == serde::Framing::avro_single_object)
@@ -84,8 +86,7 @@ std::string SchemaResolver::explain(const serde::Decoded& decoded) const {
 
     const std::string id = serde::schema_id_text(decoded.frame->id);
     if (!decoded.tried.empty() && decoded.tried.front().problem.why != serde::Problem::Why::no_schema) {
-        return fmt::format("The data does not match schema {}: {}.", id,
-                           phrase(decoded.tried.front().problem));
+        return fmt::format("The data does not match schema {}: {}.", id, phrase(decoded.tried.front()));
     }
     return fmt::format("Schema {} is not available: {}", id,
                        decoded.schema ? decoded.schema->error
