@@ -203,15 +203,18 @@ class Serve(unittest.TestCase):
     @needs_root
     def test_as_root_a_start_on_a_full_disk_fails_with_the_cause_and_loses_nothing(self):
         self.mount_small_disk()
+        fillers = [pathlib.Path(self.folder, name) for name in ('first', 'second')]
         with Server('--preset', 'ha', '--data-dir', self.folder) as running:
             clients.create_topic(running, 'kept', 1)
             clients.Confluent.produce(running, 'kept', RECORDS)
+            fillers[0].write_bytes(bytes(shutil.disk_usage(self.folder).free))
 
-        filler = pathlib.Path(self.folder, 'filler')
-        filler.write_bytes(bytes(shutil.disk_usage(self.folder).free))
+        # After a clean stop, the start would free the little space that it needs.
+        fillers[1].write_bytes(bytes(shutil.disk_usage(self.folder).free))
         self.assertRegex(refused('--data-dir', self.folder), 'disk is full.*Free at least')
 
-        filler.unlink()
+        for filler in fillers:
+            filler.unlink()
         with Server('--data-dir', self.folder) as running:
             self.assertEqual(clients.Confluent.consume(running, 'kept', 100), RECORDS)
 

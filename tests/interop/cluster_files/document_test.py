@@ -379,10 +379,10 @@ class LargeDumps(DocumentTest):
 
     def test_a_dump_that_cannot_be_applied_fails_and_says_why(self):
         self.serve('a.data')
-        self.ctl('user', 'create', 'ANONYMOUS', '-d', 'a.data')
+        self.ctl('acl', 'allow', '--principal', ':typeless', '--operation', 'read', '-g', 'a', '-d', 'a.data')
         done = self.ctl('dump', '-d', 'a.data', code=1)
-        self.assertIn('name: ANONYMOUS', done.stdout)
-        self.assertIn('cannot be applied: users[0].name', done.stderr)
+        self.assertIn(':typeless', done.stdout)
+        self.assertIn('cannot be applied: acls[0].principal', done.stderr)
 
 
 class Applying(DocumentTest):
