@@ -6,6 +6,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "base/clock.h"
+#include "planner/copy_forecast.h"
 #include "planner/plan_figures.h"
 #include "planner/plan_file.h"
 #include "planner/planner_text.h"
@@ -113,7 +114,7 @@ std::string plan_cost_text(const api::PlanCost& cost, const api::PlanLimits& lim
     if (limits.throttle > 0)
         text += fmt::format(" at up to {}/s per broker", figure_size_text(limits.throttle));
     else
-        text += " without a throttle";
+        text += limits.throttle == 0 ? " without a throttle" : " at a default rate that Kafka hides";
 
     if (cost.duration_ms) text += ", in about " + api::rough_duration_text(*cost.duration_ms).english();
     text += ".\n";
@@ -166,6 +167,12 @@ api::Placement measured_placement(BlockingSession& cluster) {
     for (api::Placement::Partition& partition : placement.partitions) partition.bytes_in_rate = 0;
     report_done("The plan ignores traffic, because not every broker reported its log sizes.");
     return placement;
+}
+
+api::PlanLimits read_limits_in_force(BlockingSession& cluster, const api::PlanLimits& limits) {
+    const auto configs =
+        cluster.request<api::ConfigResponse>(api::DescribeConfig{{api::ConfigResource::all_brokers, {}}});
+    return configs ? api::limits_in_force(limits, api::default_throttle_of(*configs)) : limits;
 }
 
 std::string plan_text(const api::Placement& placement, const api::ClusterPlan& plan,

@@ -10,8 +10,12 @@ class BlockingSession;
 /// On an external cluster, this takes a few seconds to measure the traffic. REQUIRES: `cluster` has its rows.
 api::Placement measured_placement(BlockingSession& cluster);
 
+/// Lowers the throttle to the cluster's default rate, if that can be read.
+api::PlanLimits read_limits_in_force(BlockingSession& cluster, const api::PlanLimits& limits);
+
 /// Lists the first moves, the brokers' figures before and after, what the cluster survives, and the cost.
-/// REQUIRES: `plan` comes from api::plan_changes() or api::check_plan() for this placement.
+/// REQUIRES: `plan` comes from api::plan_changes() or api::check_plan() for this placement, and `limits` from
+/// read_limits_in_force().
 std::string plan_text(const api::Placement& placement, const api::ClusterPlan& plan,
                       const api::PlanLimits& limits);
 

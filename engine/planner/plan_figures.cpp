@@ -2,6 +2,7 @@
 
 #include "analysis/partition_state.h"
 #include "analysis/what_if.h"
+#include "planner/copy_forecast.h"
 
 #include <algorithm>
 #include <cmath>
@@ -235,6 +236,8 @@ PlanCost cost_of(const Placement& placement, const ClusterPlan& plan, const Plan
     std::map<std::pair<std::int32_t, Direction>, CopyStream> streams;
 
     PlanCost cost;
+    cost.obstacle = first_copy_obstacle(placement, plan, limits.throttle);
+
     std::int64_t bytes = 0;
     bool knows_all_sizes = true;
     for (const PartitionMove& move : plan.moves) {
@@ -252,9 +255,6 @@ PlanCost cost_of(const Placement& placement, const ClusterPlan& plan, const Plan
 
             bytes += partition->size.value_or(0);
             knows_all_sizes &= partition->size.has_value();
-
-            const Placement::Broker* broker = placement.find_broker(id);
-            cost.has_unchecked_disks |= broker && !broker->disk_usage();
         }
     }
 

@@ -3,6 +3,7 @@
 // figures_of(placement_after(placement, plan)). Internal topics are included. An unset value is unknown.
 // Sizes are bytes, and rates are per second. Pure; any thread. Source: decision 0156.
 
+#include "api/text.h"
 #include "planner/placement.h"
 
 namespace api {
@@ -62,10 +63,10 @@ struct PlanCost {
     /// An estimate. Unset without `bytes`, without a throttle, or if the throttle is too low.
     std::optional<std::int64_t> duration_ms;
     bool is_throttle_too_low = false; ///< Producers write faster than the new replicas may copy.
-    bool has_unchecked_disks = false; ///< A broker that gets replicas does not report its free space.
+    Text obstacle{};                  ///< Why the plan would be refused; see first_copy_obstacle().
 };
 
-/// `placement` is the one before the plan.
+/// `placement` is the one before the plan, and `limits` are those of limits_in_force().
 PlanCost cost_of(const Placement& placement, const ClusterPlan& plan, const PlanLimits& limits);
 
 } // namespace api

@@ -115,13 +115,10 @@ Text survival_text(const Survival& survival) {
 }
 
 std::vector<Text> cost_warnings(const PlanCost& cost) {
-    std::vector<Text> lines;
+    if (!cost.obstacle.empty()) return {Text("Riparium will not run this plan. %1", cost.obstacle)};
     if (cost.is_throttle_too_low)
-        lines.push_back(Text("Producers write faster than this throttle, so the copy would never finish."));
-    if (cost.has_unchecked_disks)
-        lines.push_back(Text("A broker does not report its free disk space. Check that the replicas fit."));
-
-    return lines;
+        return {Text("Producers write faster than this throttle, so the copy would never finish.")};
+    return {};
 }
 
 Text remaining_work_text(const Placement& placement, const ClusterPlan& plan) {

@@ -8,6 +8,7 @@
 #include "app/ctl/progress.h"
 #include "app/ctl/reassignment_text.h"
 #include "app/ctl/table.h"
+#include "planner/copy_forecast.h"
 #include "planner/plan_check.h"
 #include "planner/planner_text.h"
 #include "platform/signals.h"
@@ -96,7 +97,8 @@ std::string plan_result_text(std::string lead, const api::PlanProgress& plan) {
     if (!plan.detail.empty()) lead += ' ' + printable(plan.detail);
     if (plan.has_leftover_throttle) {
         lead +=
-            " An offline or busy broker keeps the throttle. Later, 'ripariumctl reassign cancel' removes it.";
+            " A broker keeps the throttle, because it is offline or busy, or hides the rate's value. Later, "
+            "'ripariumctl reassign cancel' removes it.";
     }
 
     return lead;
@@ -167,8 +169,12 @@ int review_and_start_plan(const Invocation& call, BlockingSession& cluster, cons
                               printable(remaining.english()));
     }
 
+    const api::PlanLimits in_force = read_limits_in_force(cluster, limits);
+    const api::Text obstacle = api::first_copy_obstacle(placement, *checked, in_force.throttle);
+    if (!obstacle.empty()) return report_failure(printable(obstacle.english()) + " Nothing was changed.");
+
     const api::ExecutePlan command{*checked, limits};
-    std::cerr << printable_lines(plan_text(placement, command.plan, limits));
+    std::cerr << printable_lines(plan_text(placement, command.plan, in_force));
     if (!confirm(call, "Run this plan?", {command.impact()})) return exit_failed;
 
     cancel_plan_on_interrupt();

@@ -123,7 +123,8 @@ int print_reassignment_plan(const Invocation& call) {
     if (proposal->plan.empty())
         return print(proposal->left_out.empty() ? "Nothing to reassign.\n" : "Nothing else to reassign.\n");
 
-    if (const int code = print(plan_text(placement, proposal->plan, {})); code != 0) return code;
+    const api::PlanLimits limits = read_limits_in_force(cluster, {});
+    if (const int code = print(plan_text(placement, proposal->plan, limits)); code != 0) return code;
     return report_done("Nothing has moved. Save the plan with '-o json > plan.json', then run "
                        "'ripariumctl reassign execute plan.json'.");
 }

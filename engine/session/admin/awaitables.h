@@ -1,5 +1,5 @@
 #pragma once
-// Waiting and scanning as steps of a coroutine. Private to engine/session/admin. Thread: the client's.
+// Waiting and scanning as steps of a coroutine. Thread: the client's.
 
 #include "kafka/client/scan/scan.h"
 

@@ -3,6 +3,15 @@
 
 namespace plan_execution_test {
 
+/// Each broker has an empty disk of 10 GB, and each partition grows at this rate.
+Rig external_rig(int partitions, double bytes_in_rate) {
+    Rig rig(partitions);
+    rig.placement.is_local = false;
+    for (api::Placement::Broker& broker : rig.placement.brokers) broker.log_dirs = {{"/a", 0, 10 * gigabyte}};
+    for (Partition& partition : rig.placement.partitions) partition.bytes_in_rate = bytes_in_rate;
+    return rig;
+}
+
 class PlanExecutionTest : public QObject {
     Q_OBJECT
 
@@ -210,6 +219,76 @@ private slots:
         rig.run_to_end();
         QCOMPARE(rig.progress().state, PlanState::incomplete);
         VERIFY_CONTAINS(rig.progress().detail, "orders-0 would fill /a of broker 4");
+    }
+
+    void an_external_move_starts_only_if_it_fits_at_its_growth() {
+        // Broker 1 sends new records to three brokers, which leaves 20 MB/s for the copy. It gains 800 MB.
+        Rig rig = external_rig(1, 10e6);
+        rig.broker(4).log_dirs[0].used = 75 * gigabyte / 10;
+        rig.start();
+        VERIFY_EMPTY(rig.round().start);
+        VERIFY_CONTAINS(rig.progress().detail, "orders-0 would fill the disk of broker 4 beyond 90%");
+
+        rig.execution->apply({Action::resume, api::PlanLimits{.throttle = gigabyte}});
+        QCOMPARE(std::ssize(rig.round().start), 1);
+    }
+
+    void a_copy_that_would_never_finish_does_not_start_in_a_pause_of_its_producers() {
+        Rig rig = external_rig(1, 100e6);
+        rig.start();
+        VERIFY_EMPTY(rig.round().start);
+        VERIFY_CONTAINS(rig.progress().detail, "would never finish");
+
+        rig.partition(0).bytes_in_rate = 0;
+        VERIFY_EMPTY(rig.round().start);
+        QCOMPARE(std::ssize(rig.advance(60'000).start), 1);
+    }
+
+    void growing_copies_that_cannot_share_a_throttle_take_turns() {
+        Rig rig = external_rig(2, 10e6);
+        rig.plan.moves[1].to = {1, 5, 3};
+        rig.start(5);
+        QCOMPARE(std::ssize(rig.round().start), 1);
+        VERIFY_EMPTY(rig.round().start);
+        QVERIFY(!rig.progress().is_blocked);
+
+        rig.run_to_end();
+        QCOMPARE(rig.progress().state, PlanState::completed);
+    }
+
+    void a_lower_or_hidden_default_rate_holds_back_a_growing_copy() {
+        const std::pair<std::int64_t, const char*> cases[]{{1'000, "would never finish"},
+                                                           {api::unknown_throttle, "default throttle rate"}};
+        for (const auto& [rate, cause] : cases) {
+            Rig rig = external_rig(1, 1e6);
+            rig.start();
+
+            VERIFY_EMPTY(rig.execution->advance({rig.placement, {}, rate}, 0).start);
+            VERIFY_CONTAINS(rig.progress().detail, cause);
+        }
+    }
+
+    void only_an_empty_partition_moves_to_a_broker_that_reports_no_free_space() {
+        Rig rig = external_rig(2, 0);
+        rig.partition(1).size = 0;
+        rig.broker(4).log_dirs = {};
+        rig.start(5);
+
+        QCOMPARE(rig.round().start.at(0).key.partition, 1);
+        VERIFY_CONTAINS(rig.progress().detail, "orders-0 may not fit on broker 4, which does not report");
+    }
+
+    void a_time_left_that_has_proved_too_short_is_withdrawn() {
+        Rig rig(1, 1'000'000);
+        rig.start();
+        rig.execution->apply({Action::resume, api::PlanLimits{.throttle = 10'000}});
+        rig.round();
+        rig.copied[{"orders", 0}] = 0.97;
+        for (int second = 0; second < 3; ++second) rig.round();
+        QCOMPARE(rig.progress().remaining_ms.value_or(0) / 1'000, 3);
+
+        for (int second = 0; second < 3; ++second) rig.round();
+        QCOMPARE(rig.progress().remaining_ms, std::nullopt);
     }
 
     void a_move_is_repeated_after_a_retriable_error() {

@@ -176,6 +176,31 @@ private slots:
         QVERIFY(update.rates().empty());
     }
 
+    void a_hidden_rate_is_replaced_or_removed_only_at_the_users_request() {
+        SimulatedKafka kafka(1);
+        kafka.default_rate.reset();
+        const api::Placement placement = api::placement_of(kafka.rows());
+        const std::vector<api::PartitionMove> moves{{.key = {"orders", 0}, .from = {1}, .to = {4}}};
+        const admin::WantedThrottle wanted(placement, moves, 5), faster(placement, moves, 6);
+        admin::ThrottledResources own;
+        kafka.alter_lists(admin::ThrottleUpdate(kafka.configs(), wanted, {}, own).lists());
+
+        admin::ThrottleConfigs configs = kafka.configs();
+        for (auto& [id, rates] : configs.brokers)
+            for (auto& [key, rate] : rates) rate = {.of_broker = admin::ThrottleRate::hidden};
+        QVERIFY(admin::ThrottleUpdate(configs, wanted, {}, own).rates().empty());
+        QCOMPARE(admin::ThrottleUpdate(configs, faster, {}, own).rates().size(), 2U);
+
+        admin::WantedThrottle none(placement, {}, 0);
+        const admin::ThrottleUpdate at_end(configs, none, {}, own);
+        QVERIFY(at_end.rates().empty());
+        QVERIFY(!at_end.unneeded_lists().at("orders").at(admin::throttled_leaders_key));
+        VERIFY_CONTAINS(admin::hidden_rate_conflict(configs, own), "reassign cancel");
+
+        none.removes_hidden_rates = true;
+        QCOMPARE(admin::ThrottleUpdate(configs, none, {}, own).rates().size(), 2U);
+    }
+
     void the_simulation_finds_the_defects_of_a_blind_executor() {
         const std::pair<Blindness, const char*> cases[] = {
             {Blindness::volumes, "filled a disk"},

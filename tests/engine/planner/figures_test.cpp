@@ -1,5 +1,6 @@
 #include "analysis/what_if.h"
 #include "engine/api/row_fixtures.h"
+#include "planner/copy_forecast.h"
 #include "seeded_clusters.h"
 #include "support/test_program.h"
 
@@ -201,11 +202,7 @@ private slots:
         const PlanCost cost = cost_of(cluster, raise, {.throttle = 10 * mb});
         QCOMPARE(cost.bytes, 800 * mb);
         QCOMPARE(cost.duration_ms, 100'500);
-        QVERIFY(!cost.has_unchecked_disks);
         QCOMPARE(count_moves(cluster, raise).leaders, 0);
-
-        const ClusterPlan replacement = plan(cluster, {change::ReplaceBroker{1, "a"}})->plan;
-        QVERIFY(!cost_of(cluster, replacement, {}).has_unchecked_disks);
 
         for (const std::int64_t throttle : {0 * mb, 2 * mb}) {
             QCOMPARE(cost_of(cluster, raise, {throttle}).duration_ms, std::nullopt);
@@ -215,7 +212,27 @@ private slots:
         cluster.partitions[0].size.reset();
         cluster.broker(2).log_dirs.clear();
         QCOMPARE(cost_of(cluster, raise, {}).duration_ms, std::nullopt);
-        QVERIFY(cost_of(cluster, raise, {}).has_unchecked_disks);
+
+        cluster.is_local = false;
+        VERIFY_CONTAINS(cost_of(cluster, raise, {}).obstacle.english(),
+                        "does not report its free disk space");
+    }
+
+    void a_lower_default_rate_limits_the_throttle() {
+        const auto in_force = [](std::int64_t throttle, std::string value, ConfigSource source) {
+            ConfigResponse configs;
+            ConfigEntry& entry = configs.entries.emplace_back();
+            entry.name = "leader.replication.throttled.rate";
+            entry.value = std::move(value);
+            entry.source = source;
+            return limits_in_force({throttle}, default_throttle_of(configs)).throttle;
+        };
+
+        QCOMPARE(in_force(100, "7", ConfigSource::dynamic_default_broker), 7);
+        QCOMPARE(in_force(100, "700", ConfigSource::dynamic_default_broker), 100);
+        QCOMPARE(in_force(0, "7", ConfigSource::dynamic_default_broker), 0);
+        QCOMPARE(in_force(100, "", ConfigSource::dynamic_default_broker), unknown_throttle);
+        QCOMPARE(in_force(100, "", ConfigSource::default_value), 100);
     }
 
     void hidden_replicas_are_known_only_of_a_broker_that_has_listed_every_directory() {

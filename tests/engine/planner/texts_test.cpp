@@ -60,8 +60,8 @@ private slots:
     void each_risk_of_a_plan_has_a_warning() {
         VERIFY_EMPTY(cost_warnings({}));
         VERIFY_CONTAINS(Text::join(cost_warnings({.is_throttle_too_low = true})).english(), "never finish");
-        VERIFY_CONTAINS(Text::join(cost_warnings({.has_unchecked_disks = true})).english(),
-                        "free disk space");
+        VERIFY_CONTAINS(Text::join(cost_warnings({.obstacle = Text::verbatim("No room.")})).english(),
+                        "will not run this plan. No room.");
     }
 
     void no_work_remains_after_a_drain_that_has_reached_its_goal() {

@@ -200,6 +200,18 @@ class ExternalCluster(AnyCluster, plan_case.PlanTest):
         folders = pathlib.Path(os.environ['XDG_STATE_HOME'], 'riparium/plans').iterdir()
         self.assertEqual({folder.stat().st_mode & 0o777 for folder in folders}, {0o700})
 
+    def test_a_copy_that_its_producers_would_outrun_is_refused_at_the_rate_in_force(self):
+        self.create_topic('orders', [OLD], megabytes=1)
+        self.ctl('config set cluster follower.replication.throttled.rate=100')
+        self.assertRegex(self.ctl('reassign plan --drain 1').stdout, r'at up to 0.1 kB/s .* about 10\d{3} s')
+
+        with self.losing_no_record('orders'):
+            for line in 'reassign execute - --yes', 'reassign orders 0 4,2,3':
+                refusal = self.ctl(line, stdin=plan_file('orders', [NEW]), code=1).stderr
+                self.assertRegex(refusal, 'to orders-0 faster than .*Nothing was changed')
+
+        self.assertEqual(self.assignments('orders'), [OLD])
+
     def test_a_context_that_becomes_read_only_interrupts_its_plan(self):
         run_cli('context', 'create', 'guarded', *self.cluster, '--read-write')
         self.addCleanup(run_cli, 'context', 'delete', 'guarded', '--yes')

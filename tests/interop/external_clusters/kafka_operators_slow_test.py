@@ -14,7 +14,7 @@ from harness.server import run_cli
 from harness.waiting import until, until_equal
 
 VOLUME_BYTES = 200 << 20
-SLOW = '--throttle 10kB/s --moves-per-broker 1'
+SLOW = '--throttle 40kB/s --moves-per-broker 1'
 
 
 class KafkaWithVolumes(apache_cluster.ApacheCluster):
@@ -89,11 +89,11 @@ class OperatorsOnApacheKafka(plan_case.PlanTest):
 
     def leave_the_other_throttle(self, plan):
         self.execute_in_background(plan, SLOW)
-        self.kafka_tool('--execute --additional --throttle 12345')
-        until_equal(lambda: self.plan()['actual_throttle'], 12345)
+        self.kafka_tool('--execute --additional --throttle 54321')
+        until_equal(lambda: self.plan()['actual_throttle'], 54321)
 
         self.ctl('reassign cancel --yes')
-        self.assertIn('rate=12345', self.rates(1))
+        self.assertIn('rate=54321', self.rates(1))
         self.assertIn(
             'a partition that ACLs hide', self.ctl('reassign execute - --yes', stdin=plan, code=1).stderr
         )

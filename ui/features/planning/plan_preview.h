@@ -42,8 +42,9 @@ struct PlanPreview {
     std::vector<api::PlanRefusal> leftOut;
     std::vector<api::ChangeEffect> effects; ///< One for each change that `plan` includes.
 
-    std::int64_t plannedForBytes = 0; ///< The size of all partitions when the moves were chosen.
-    bool isReplanned = false;         ///< The moves differ from those first shown for this draft.
+    std::int64_t plannedForBytes = 0;            ///< The size of all partitions when the moves were chosen.
+    std::optional<std::int64_t> defaultThrottle; ///< See api::default_throttle_of().
+    bool isReplanned = false;                    ///< The moves differ from those first shown for this draft.
 };
 
 PlanPreview previewOf(api::Placement placement, const PlanDraft& draft);

@@ -1,6 +1,7 @@
 #include "ui/features/planning/plan_previewer.h"
 
 #include "analysis/summary.h"
+#include "planner/copy_forecast.h"
 #include "ui/core/bridge/run_in_pool.h"
 
 namespace ui {
@@ -21,6 +22,7 @@ void PlanPreviewer::setDraft(PlanDraft draft) {
     draft_ = std::move(draft);
     ++draftVersion_;
 
+    if (canPlan()) readDefaultThrottle();
     compute();
     emit changed();
 }
@@ -28,6 +30,17 @@ void PlanPreviewer::setDraft(PlanDraft draft) {
 bool PlanPreviewer::canPlan() const {
     const bool isRunning = bridge_.cluster().state == api::ClusterState::running;
     return draft_.size() > 0 && isRunning && api::are_topics_known(bridge_.rows());
+}
+
+void PlanPreviewer::readDefaultThrottle() {
+    const api::DescribeConfig query{{api::ConfigResource::all_brokers, {}}};
+    bridge_.submit(query, this, [this](const api::ResponseBody& response) {
+        const auto* configs = response.get_if<api::ConfigResponse>();
+        if (!configs) return;
+
+        const std::optional<std::int64_t> rate = api::default_throttle_of(*configs);
+        if (std::exchange(defaultThrottle_, rate) != rate) refreshSoon();
+    });
 }
 
 void PlanPreviewer::refreshSoon() {
@@ -42,10 +55,12 @@ void PlanPreviewer::compute() {
     if (std::exchange(isComputing_, true)) return refreshSoon();
 
     const auto placement = std::make_shared<api::Placement>(api::placement_of(bridge_.rows()));
-    const auto work = [placement, draft = draft_, previous = isCurrent() ? preview_ : nullptr] {
-        return std::make_shared<const PlanPreview>(previous
-                                                       ? refreshedPreview(*previous, std::move(*placement))
-                                                       : previewOf(std::move(*placement), draft));
+    const auto work = [placement, draft = draft_, previous = isCurrent() ? preview_ : nullptr,
+                       defaultThrottle = defaultThrottle_] {
+        PlanPreview preview = previous ? refreshedPreview(*previous, std::move(*placement))
+                                       : previewOf(std::move(*placement), draft);
+        preview.defaultThrottle = defaultThrottle;
+        return std::make_shared<const PlanPreview>(std::move(preview));
     };
 
     runInPool(work, this, [this, version = draftVersion_](const auto& preview) { accept(version, preview); });

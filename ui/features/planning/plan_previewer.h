@@ -27,6 +27,7 @@ signals:
     void changed();
 
 private:
+    void readDefaultThrottle();
     void refreshSoon();
     void compute();
     void accept(std::uint64_t version, std::shared_ptr<const PlanPreview> preview);
@@ -36,6 +37,7 @@ private:
     std::shared_ptr<const PlanPreview> preview_;
     std::uint64_t draftVersion_ = 0;
     std::uint64_t previewVersion_ = 0;
+    std::optional<std::int64_t> defaultThrottle_;
     bool isComputing_ = false;
     QTimer refreshTimer_;
 };

@@ -1,5 +1,6 @@
 #include "ui/features/planning/plan_widgets.h"
 
+#include "planner/copy_forecast.h"
 #include "planner/planner_text.h"
 #include "ui/core/models/count_text.h"
 #include "ui/core/models/translated.h"
@@ -202,8 +203,9 @@ PlanCostView::PlanCostView(QWidget* parent)
 
 void PlanCostView::setPreview(const PlanPreview* preview, const api::PlanLimits& limits) {
     const bool hasPlan = preview && !preview->refusal;
-    const api::PlanCost cost =
-        hasPlan ? api::cost_of(preview->before, preview->plan, limits) : api::PlanCost();
+    const api::PlanCost cost = hasPlan ? api::cost_of(preview->before, preview->plan,
+                                                      api::limits_in_force(limits, preview->defaultThrottle))
+                                       : api::PlanCost();
 
     setOptionalText(cost_, hasPlan ? planCostText(cost) : QString());
     setOptionalText(warnings_, hasPlan ? withLineBreakHints(planWarningsText(*preview, cost)) : QString());

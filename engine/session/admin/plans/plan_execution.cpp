@@ -6,6 +6,7 @@
 #include "planner/planner_text.h"
 
 #include <algorithm>
+#include <cmath>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -265,6 +266,10 @@ PlanStep PlanExecution::advance(const ClusterObservation& cluster, std::int64_t 
     api::PlanProgress& progress = record_.status.progress;
     if (api::has_ended(progress.state)) return {.is_last = true, .foreign = {cluster.placement, {}}};
 
+    // A move must not start in the pause between two bursts of its producers.
+    constexpr double growth_half_life_ms = 10'000;
+    growth_decay_ = std::exp2(static_cast<double>(now_ms_ - now_ms) / growth_half_life_ms);
+
     now_ms_ = now_ms;
     requested_.clear();
     progress.is_blocked = progress.awaits_safe_rollback = false;
@@ -280,7 +285,7 @@ PlanStep PlanExecution::advance(const ClusterObservation& cluster, std::int64_t 
         if (step.cancel.empty()) protect_disks(placement, step);
     } else if (!protect_disks(placement, step) && add_brokers(placement, step)) {
         if (has_moves_left)
-            start_moves(placement, step);
+            start_moves(cluster, step);
         else
             remove_brokers(placement, step);
     }
@@ -298,6 +303,9 @@ void PlanExecution::follow(std::size_t index, const ClusterObservation& cluster,
     if (state == MoveState::done || state == MoveState::skipped) return;
 
     if (const Partition* partition = partition_of(cluster.placement, move)) {
+        double& growth = watches_[index].growth;
+        growth = std::max(partition->bytes_in_rate, growth * growth_decay_);
+
         if (state == MoveState::pending && move.from != move.to && has_target(*partition, move))
             set_state(index, MoveState::copying);
 
@@ -408,7 +416,8 @@ bool PlanExecution::add_brokers(const api::Placement& placement, PlanStep& step)
     return true;
 }
 
-void PlanExecution::start_moves(const api::Placement& placement, PlanStep& step) {
+void PlanExecution::start_moves(const ClusterObservation& cluster, PlanStep& step) {
+    const api::Placement& placement = cluster.placement;
     api::PlanProgress& progress = record_.status.progress;
     const bool only_elects = count(MoveState::pending) + count(MoveState::copying) == 0;
     progress.phase = only_elects ? PlanPhase::electing_leaders : PlanPhase::moving_replicas;
@@ -425,6 +434,7 @@ void PlanExecution::start_moves(const api::Placement& placement, PlanStep& step)
         reserve_space(scope.brokers, move, partition);
     }
 
+    api::CopyForecast forecast = forecast_copies(cluster);
     for (std::size_t index = 0; index < watches_.size(); ++index) {
         if (step.start.size() + step.elect.size() >= max_batch) break;
         if (record_.status.moves[index] != MoveState::pending) continue;
@@ -433,7 +443,7 @@ void PlanExecution::start_moves(const api::Placement& placement, PlanStep& step)
         const Partition* partition = partition_of(placement, move);
         if (!partition || !slots.has_room(move, *partition)) continue;
 
-        scope.partitions = {*partition};
+        scope.partitions = {at_peak_growth(index, *partition)};
         const bool must_yield = !step.foreign.empty() && !new_replicas_of(move).empty();
         if (must_yield) block(step.foreign.refusal());
         if (!may_start(index, scope) || must_yield) continue;
@@ -444,12 +454,38 @@ void PlanExecution::start_moves(const api::Placement& placement, PlanStep& step)
             continue;
         }
 
+        // Once the other copies are done, this one has the throttle to itself.
+        const api::Text obstacle = forecast.obstacle(scope, scope.partitions.front(), move.to);
+        if (!obstacle.empty()) {
+            if (forecast.empty()) block(obstacle.english());
+            continue;
+        }
+
+        forecast.add(scope.partitions.front(), move.to);
         slots.take(move, *partition);
         reserve_space(scope.brokers, move, *partition);
         requested_.push_back(index);
         step.start.push_back(move);
         if (!new_replicas_of(move).empty()) step.copying.push_back(move);
     }
+}
+
+api::CopyForecast PlanExecution::forecast_copies(const ClusterObservation& cluster) const {
+    api::CopyForecast forecast(api::limits_in_force(progress().limits, cluster.default_throttle).throttle);
+    for (std::size_t index = 0; index < watches_.size(); ++index) {
+        if (record_.status.moves[index] != MoveState::copying) continue;
+
+        const api::PartitionMove& move = record_.plan.moves[index];
+        const Partition* partition = partition_of(cluster.placement, move);
+        if (partition && !obstacle_of(cluster.placement, *partition))
+            forecast.add(at_peak_growth(index, *partition), move.to, watches_[index].copied);
+    }
+    return forecast;
+}
+
+PlanExecution::Partition PlanExecution::at_peak_growth(std::size_t index, Partition partition) const {
+    partition.bytes_in_rate = watches_[index].growth;
+    return partition;
 }
 
 bool PlanExecution::may_start(std::size_t index, const api::Placement& placement) {
@@ -696,7 +732,10 @@ void PlanExecution::finish() {
 
 void PlanExecution::set_state(std::size_t index, MoveState state) {
     record_.status.moves[index] = state;
-    watches_[index] = {};
+
+    MoveWatch fresh;
+    fresh.growth = watches_[index].growth;
+    watches_[index] = fresh;
 }
 
 bool PlanExecution::has_waited(std::size_t index, std::int64_t duration_ms) {
@@ -773,7 +812,15 @@ void PlanExecution::estimate_time_left() {
     if (elapsed_ms < min_window_ms || first.work_left <= now.work_left) return;
 
     const double rate = (first.work_left - now.work_left) / static_cast<double>(elapsed_ms);
-    progress.remaining_ms = std::max(saturated(now.work_left / rate), throttled_time_left_ms());
+    const std::int64_t remaining_ms = std::max(saturated(now.work_left / rate), throttled_time_left_ms());
+    samples_.back().estimated_end_ms = now_ms_ + remaining_ms;
+
+    // Under a low throttle, Kafka pauses for long after each fetch. Once an estimate has proved too short,
+    // the next ones would too.
+    const auto has_passed = [this](const WorkSample& it) {
+        return it.estimated_end_ms && *it.estimated_end_ms < now_ms_;
+    };
+    if (std::ranges::none_of(samples_, has_passed)) progress.remaining_ms = remaining_ms;
 }
 
 /// Kafka lets the first fetches exceed the throttle, so the measured rate alone promises too much.

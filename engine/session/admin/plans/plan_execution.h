@@ -5,6 +5,7 @@
 // Invariants:
 // - A move starts only if api::check_move() accepts it in the same round, together with the copies in
 // progress.
+// - On an external cluster, it also has to fit if the plan is interrupted at once; see api::CopyForecast.
 // - A move is rolled back only if api::check_rollback() accepts it in the same round.
 // - No copy starts beside a reassignment of another tool or machine.
 // - A copy that would fill its disk is rolled back, or else nearly stopped by the throttle.
@@ -14,7 +15,7 @@
 // - A broker is removed only while it has no replica.
 
 #include "analysis/reassignments.h"
-#include "planner/placement.h"
+#include "planner/copy_forecast.h"
 #include "session/admin/plans/plan_record.h"
 
 #include <deque>
@@ -23,7 +24,8 @@ namespace admin {
 
 struct ClusterObservation {
     api::Placement placement;
-    std::map<api::PartitionKey, double> copied; ///< Of moving partitions, from 0 to 1, where it is known.
+    std::map<api::PartitionKey, double> copied;     ///< Of moving partitions, from 0 to 1, where it is known.
+    std::optional<std::int64_t> default_throttle{}; ///< See api::default_throttle_of().
 };
 
 ClusterObservation observation_of(const api::RowStore& rows);
@@ -121,10 +123,12 @@ private:
         std::optional<std::int64_t> waits_since_ms;
         double copied = 0;
         api::CatchUpWatch catch_up;
+        double growth = 0; ///< The partition's recent peak, in bytes per second.
     };
     struct WorkSample {
         std::int64_t time_ms = 0;
         double work_left = 0; ///< Bytes, including a fixed cost for each move.
+        std::optional<std::int64_t> estimated_end_ms{};
     };
     class Slots;
 
@@ -134,7 +138,10 @@ private:
     void follow_restore(std::size_t index, const Partition& partition, PlanStep& step);
 
     bool add_brokers(const api::Placement& placement, PlanStep& step);
-    void start_moves(const api::Placement& placement, PlanStep& step);
+    void start_moves(const ClusterObservation& cluster, PlanStep& step);
+    api::CopyForecast forecast_copies(const ClusterObservation& cluster) const;
+    /// Returns the move's partition with the peak of its growth.
+    Partition at_peak_growth(std::size_t index, Partition partition) const;
     bool may_start(std::size_t index, const api::Placement& placement);
     bool protect_disks(const api::Placement& placement, PlanStep& step);
     std::string roll_back(std::size_t index, const api::Placement& placement, PlanStep& step);
@@ -160,6 +167,7 @@ private:
     std::string remaining_work_;
     std::string refill_note_;
     std::int64_t now_ms_ = 0;
+    double growth_decay_ = 0; ///< The share of a peak that this round keeps.
     int extra_drains_ = 0;
 };
 

@@ -4,6 +4,7 @@
 #include "kafka/client/admin/reassignments.h"
 #include "planner/plan_check.h"
 #include "planner/plan_figures.h"
+#include "session/admin/config_admin.h"
 
 #include <fmt/format.h>
 
@@ -77,7 +78,8 @@ Awaitable<base::Result<>> update_throttle(client::ClusterClient& client, PlanRun
     if (!conflict.empty() && !step.start.empty())
         run.execution->hold_back(step, step.foreign.empty() ? conflict : step.foreign.refusal());
 
-    const WantedThrottle wanted(placement, step.copying, rate);
+    WantedThrottle wanted(placement, step.copying, rate);
+    wanted.removes_hidden_rates = run.removes_hidden_rates;
     const auto result = co_await run.throttle.update(client, wanted, step.foreign);
     run.execution->set_throttled(run.throttle.resources(), run.throttle.actual_rate());
     co_return explain_throttle_error(result);
@@ -104,6 +106,13 @@ Awaitable<base::Result<>> start_batch(client::ClusterClient& client, PlanRun& ru
     co_return base::Result<>();
 }
 
+Awaitable<std::optional<std::int64_t>> read_default_throttle(client::ClusterClient& client) {
+    const api::DescribeConfig query{{api::ConfigResource::all_brokers, {}}};
+    const auto configs = co_await describe_config(client, query);
+    if (!configs) co_return api::unknown_throttle;
+    co_return api::default_throttle_of(*configs);
+}
+
 constexpr std::array round_stages{roll_back_moves, elect_new_leaders, throttle_moves, start_batch};
 
 } // namespace
@@ -120,7 +129,13 @@ Awaitable<base::Result<>> observe_cluster(client::ClusterClient& client, PlanRun
                               "The cluster's state cannot be read: " + cluster.error().detail);
     }
     if (is_sweep) run.next_sweep_ms = run.now_ms + sweep_interval_ms;
+
+    std::optional<std::int64_t> default_throttle = run.cluster.default_throttle;
+    if (is_sweep && !plan.moves.empty() && cluster->cluster.external)
+        default_throttle = co_await read_default_throttle(client);
+
     run.cluster = observation_of(*cluster);
+    run.cluster.default_throttle = default_throttle;
     co_return base::Result<>();
 }
 
@@ -150,6 +165,11 @@ Awaitable<base::Result<>> prepare_plan(client::ClusterClient& client, PlanRun& r
     const WantedThrottle wanted(placement, plan->moves, command.limits.throttle);
     const auto can_throttle = co_await run.throttle.check(client, placement, wanted);
     if (!can_throttle) co_return explain_throttle_error(can_throttle);
+
+    const api::PlanLimits limits = api::limits_in_force(command.limits, run.cluster.default_throttle);
+    if (const api::Text obstacle = api::first_copy_obstacle(placement, *plan, limits.throttle);
+        !obstacle.empty())
+        co_return base::Error(base::ErrorCategory::refused, obstacle.english() + " Nothing was changed.");
 
     run.execution.emplace(new_plan_record(placement, std::move(*plan), command.limits, started_ms));
     co_return base::Result<>();
@@ -183,7 +203,8 @@ Awaitable<base::Result<>> remove_plan_throttle(client::ClusterClient& client, Pl
     if (!observed) co_return observed;
 
     const api::Placement& placement = run.cluster.placement;
-    const WantedThrottle none(placement, no_plan.moves, 0);
+    WantedThrottle none(placement, no_plan.moves, 0);
+    none.removes_hidden_rates = true;
     const ForeignMoves foreign(placement, no_plan);
     base::Result<> done = co_await run.throttle.read(client, placement, none);
     if (done) done = co_await run.throttle.update(client, none, foreign);

@@ -16,9 +16,10 @@ struct PlanRun {
     ClusterObservation cluster;
     std::int64_t now_ms = 0; ///< From a steady clock. The caller sets it before each operation.
     std::int64_t next_sweep_ms = 0;
-    PlanStep step;                ///< Of the last round. The caller adds and removes its brokers.
-    bool is_cluster_ready = true; ///< False while a local cluster starts or stops.
-    bool is_abandoned = false;    ///< The round must change nothing more.
+    PlanStep step;                     ///< Of the last round. The caller adds and removes its brokers.
+    bool is_cluster_ready = true;      ///< False while a local cluster starts or stops.
+    bool is_abandoned = false;         ///< The round must change nothing more.
+    bool removes_hidden_rates = false; ///< See WantedThrottle.
 };
 
 /// Updates `run.cluster`. Here and below, the arguments must outlive the operation.

@@ -228,6 +228,7 @@ void PlanService::remove_leftover_throttle(api::RequestId request_id) {
 
     if (const auto taken = run_ ? base::Result<>(plan_is_locked()) : take_over(); !taken)
         return responder_.respond(request_id, taken);
+    run_->removes_hidden_rates = true;
 
     when_idle([this, request_id] {
         if (!has_leftover_throttle(status_)) return responder_.respond(request_id, api::Done{});

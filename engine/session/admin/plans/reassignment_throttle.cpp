@@ -131,9 +131,11 @@ client::Awaitable<base::Result<>> ReassignmentThrottle::check(client::ClusterCli
         const auto done = co_await read(client, placement, wanted);
         if (!done) co_return done;
 
-        if (conflict(wanted).empty()) break;
+        std::string obstacle = conflict(wanted);
+        if (obstacle.empty()) obstacle = hidden_rate_conflict(configs_, own_);
+        if (obstacle.empty()) break;
         if (check == max_checks)
-            co_return base::Error(base::ErrorCategory::refused, "Nothing was changed. " + conflict(wanted));
+            co_return base::Error(base::ErrorCategory::refused, "Nothing was changed. " + obstacle);
         co_await pause_for(std::chrono::milliseconds(300));
     }
 

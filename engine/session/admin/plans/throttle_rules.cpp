@@ -73,6 +73,11 @@ bool is_foreign_rate(std::int32_t broker, const ThrottleRate& rate, const Thrott
     return !own.brokers.contains(broker) || !has_own_value;
 }
 
+bool has_hidden_rate(const ThrottleConfigs& configs, std::int32_t broker) {
+    const auto is_hidden = [](const auto& entry) { return entry.second.of_broker == ThrottleRate::hidden; };
+    return configs.brokers.contains(broker) && std::ranges::any_of(configs.brokers.at(broker), is_hidden);
+}
+
 /// Without marks and replicas, this deletes both lists.
 ConfigEdits replica_lists(const ThrottledResources& marked, const WantedThrottle::Replicas& replicas) {
     constexpr std::size_t max_bytes = 30'000; // Of a config value. The leaders throttle the rest.
@@ -163,8 +168,11 @@ void ThrottleUpdate::set_rate(std::int32_t broker, const std::string& key, const
     const bool is_hidden = actual == ThrottleRate::hidden || actual_rate_ == ThrottleRate::hidden;
     actual_rate_ = is_hidden ? ThrottleRate::hidden : std::max(actual, actual_rate_.value_or(0));
 
-    const auto present = rate.of_broker == ThrottleRate::hidden ? rate.last_sent : rate.of_broker;
-    if (is_locked || target == ThrottleRate::hidden || present == target) return;
+    // After a restart, only the marks tell what was sent.
+    const bool was_sent = rate.last_sent > 0 ? rate.last_sent == wanted_.bytes_per_second
+                                             : own_.rates == std::set{marked_form(target)};
+    const bool is_present = rate.of_broker == ThrottleRate::hidden ? was_sent : rate.of_broker == target;
+    if (is_locked || target == ThrottleRate::hidden || is_present) return;
 
     rates_[broker][key] = std::to_string(target);
     new_rates_.insert(marked_form(target));
@@ -172,6 +180,7 @@ void ThrottleUpdate::set_rate(std::int32_t broker, const std::string& key, const
 
 void ThrottleUpdate::remove_rates(std::int32_t broker) {
     if (foreign_.involves(broker)) return;
+    if (has_hidden_rate(configs_, broker) && !wanted_.removes_hidden_rates) return;
 
     const auto read = configs_.brokers.find(broker);
     for (const char* key : throttle_rate_keys) {
@@ -241,6 +250,18 @@ std::string throttle_conflict(const ThrottleConfigs& configs, const WantedThrott
     for (const auto& [topic, overrides] : configs.topics) {
         if (wanted.topics.contains(topic) && has_foreign_lists(overrides))
             return conflict_text("topic " + topic, throttled_leaders_key, throttled_followers_key);
+    }
+
+    return {};
+}
+
+std::string hidden_rate_conflict(const ThrottleConfigs& configs, const ThrottledResources& own) {
+    for (const std::int32_t broker : own.brokers) {
+        if (!has_hidden_rate(configs, broker)) continue;
+        return fmt::format(
+            "An earlier plan has left a throttle rate on broker {}, whose value Kafka hides. If "
+            "nobody else needs it, remove it with 'ripariumctl reassign cancel'.",
+            broker);
     }
 
     return {};

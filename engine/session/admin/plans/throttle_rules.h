@@ -8,6 +8,8 @@
 // Invariants:
 // - A rate is Riparium's only if both its broker and its value are marked, and the lists only while they
 //   match their marked checksum. Nothing else is changed.
+// - Somebody may have changed a rate whose value Kafka hides. So it is replaced only if the user has changed
+//   the plan's throttle, and removed only at the user's request.
 // - No rate is set above the one that the broker would inherit.
 // - Nothing that a foreign move may depend on is raised or removed.
 #pragma once
@@ -25,7 +27,8 @@ inline constexpr std::array throttle_rate_keys{"leader.replication.throttled.rat
 
 /// In bytes per second.
 struct ThrottleRate {
-    static constexpr std::int64_t hidden = -1; ///< Some versions of Kafka treat the value as sensitive.
+    static constexpr std::int64_t hidden =
+        api::unknown_throttle; ///< Some versions of Kafka treat the value as sensitive.
 
     std::optional<std::int64_t> of_broker{};
     std::optional<std::int64_t> inherited{};
@@ -57,6 +60,7 @@ struct WantedThrottle {
     std::map<std::string, Replicas> topics;
     std::set<std::int32_t> brokers;
     std::int64_t bytes_per_second;
+    bool removes_hidden_rates = false; ///< The user has asked to remove what a plan has left.
 };
 
 /// One round. Send lists(), rates() and unneeded_lists() in this order, and stop at an error.
@@ -94,6 +98,10 @@ private:
 /// Names a throttle of another tool that `wanted` would replace, and the next step. Empty if there is none.
 std::string throttle_conflict(const ThrottleConfigs& configs, const WantedThrottle& wanted,
                               const ThrottledResources& own);
+
+/// Names a rate that an earlier plan has left and whose value is hidden, and the next step. A new plan must
+/// not replace it. Empty if there is none.
+std::string hidden_rate_conflict(const ThrottleConfigs& configs, const ThrottledResources& own);
 
 /// Returns what the marks of all topics name. An operator may have replaced the throttle since `recorded`, so
 /// that counts only if its marks were deleted with their topics.
