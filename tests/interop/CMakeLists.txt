@@ -80,7 +80,7 @@ set_tests_properties(interop/release/arm64_slow PROPERTIES FIXTURES_REQUIRED "" 
 
 # Longer runs, with more rounds and cases (harness/long_run.py). A random one uses a new seed each time, and prints it.
 foreach(name clients/streams faults/faults faults/kill monitoring/client_health msk/feature_pairs schemas/schema_registry
-        transactions/transactions aws_services/stack_resources aws_services/stacks)
+        transactions/transactions aws_services/stack_resources aws_services/stacks scenarios/scenario_workers)
     riparium_cluster_test("interop/${name}_long" "${run}" "${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py")
     set_tests_properties("interop/${name}_long" PROPERTIES LABELS slow TIMEOUT 3600 FIXTURES_REQUIRED interop_dependencies
                          ENVIRONMENT "RIPARIUM_BIN=${CMAKE_BINARY_DIR}/bin;FAULT_ROUNDS=40;KILL_CYCLES=200;COPY_RUNS=20;LONG_RUN=1")

@@ -117,8 +117,14 @@ Script& fail_heartbeat(Script& s, Error error) {
 }
 
 Script& add_partition(Script& s) {
-    s.history.interventions.push_back({History::Intervention::Kind::added_partitions, {s.now, s.now}});
+    s.history.interventions.push_back({History::Intervention::Kind::added_partitions, {s.now, s.now}, 1});
     return s.wait();
+}
+
+/// The first instance has stopped, and the second works until the end of the wait.
+void go_on_without_it(Script& s) {
+    s.history.waits[0].stopped_instance = 0;
+    at_second(55, s).as(1).process(10);
 }
 
 /// A corrupt record is written at 1 s, and then a tombstone. Both are fetched, and neither is committed.
@@ -419,10 +425,27 @@ private slots:
         });
     }
 
+    void an_instance_that_has_stopped_beside_a_working_one_is_not_slow() {
+        verify_stalls({
+            {"its commit failed", likely(fatal_commit_error),
+             [](Script& s) { go_on_without_it(fail_commit(s.fetch(0).write(0))); }},
+            {"it was removed from its group", likely(no_rejoin),
+             [](Script& s) { go_on_without_it(fail_heartbeat(s.process(0), Error::unknown_member_id)); }},
+            {"it rejoined, and then stopped",
+             {},
+             [](Script& s) {
+                 go_on_without_it(fail_heartbeat(s.process(0), Error::unknown_member_id).join());
+             }},
+            {"nothing explains it", {}, [](Script& s) { go_on_without_it(s.process(0)); }},
+        });
+    }
+
     void an_unread_partition_is_named_only_if_the_others_are_read() {
         verify_stalls({
             {"an added partition is ignored", likely(unread_partition),
              [](Script& s) { add_partition(s.process(0)).process(10); }},
+            {"the others are first read after it was added", likely(unread_partition),
+             [](Script& s) { add_partition(s).wait(50).process(0); }},
             {"an added partition is read",
              {},
              [](Script& s) { fetch_second_partition(add_partition(s.process(0))).write(10); }},

@@ -158,6 +158,13 @@ std::vector<std::int32_t> ApplicationTracker::processes(std::optional<int> insta
     return found;
 }
 
+std::set<std::string> ApplicationTracker::member_ids(int instance) const {
+    std::set<std::string> found;
+    for (const auto& [key, member] : members_)
+        if (belongs_to(member.last.owner, instance)) found.insert(key.second);
+    return found;
+}
+
 std::set<std::string> ApplicationTracker::ids_of(const OwnedIds& ids, int instance) const {
     std::set<std::string> found;
     for (const auto& [owner, id] : ids)

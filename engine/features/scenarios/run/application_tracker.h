@@ -41,6 +41,7 @@ public:
     /// When the request arrived. So one that a dead process left behind is older than its death.
     std::optional<double> last(Progress progress, std::optional<int> instance) const;
     std::vector<std::int32_t> processes(std::optional<int> instance) const;
+    std::set<std::string> member_ids(int instance) const;
     std::set<std::string> static_member_ids(int instance) const {
         return ids_of(static_member_ids_, instance);
     }

@@ -53,6 +53,8 @@ public:
     bool has_worked_since(double time, std::optional<int> instance = {}) const;
     /// The processes of the instance that have connected since it was last reported dead.
     std::vector<std::int32_t> processes(int instance) const { return application_.processes(instance); }
+    /// The IDs that it has had in its groups. Some of those members may have left.
+    std::set<std::string> member_ids(int instance) const { return application_.member_ids(instance); }
     /// Its group.instance.id and transactional.id values.
     std::set<std::string> static_member_ids(int instance) const {
         return application_.static_member_ids(instance);

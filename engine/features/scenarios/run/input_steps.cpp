@@ -84,8 +84,32 @@ void delete_past(RunContext& run, const PartitionOffsets& committed) {
 Text why_input_is_fixed(RunContext& run) {
     if (!run.feeds_input())
         return Text("The scenario must write the input itself, without --no-load or a load.");
-    if (!run.has_group()) return Text("The application is not in a consumer group.");
     return {};
+}
+
+/// The library of a subscriber finds the partition after metadata.max.age.ms. Some refresh their metadata
+/// after a disconnect, some in a rebalance, and all at their start.
+void hasten_subscribers(RunContext& run, const RunContext::Condition& reads_it) {
+    for (int attempt = 0; attempt < 2 && !reads_it() && run.should_continue(); ++attempt) {
+        run.require(run.recorder.disconnect_clients());
+        run.wait(1s);
+        run.require(run.recorder.rebalance_groups());
+        run.wait_until(15s, reads_it);
+    }
+
+    if (!reads_it() && run.setup.instances) {
+        run.history.not_covered.push_back(
+            Text("The application was restarted to find the new partition. It may not find one by itself."));
+        control_application(run, AppStep::Action::restart, {});
+    }
+    if (!run.setup.instances) run.wait_until(5min, reads_it);
+}
+
+/// No library adds a partition to those that the application has assigned, so a restart would hide the bug.
+/// With the step's own wait, the default limit gives it more than five minutes, the usual discovery interval.
+void await_own_discovery(RunContext& run, const RunContext::Condition& reads_it) {
+    run.require(run.recorder.disconnect_clients()); // Its next look at the partitions then gets new metadata.
+    run.wait_until(run.limit * 7 / 4, reads_it);
 }
 
 } // namespace
@@ -140,25 +164,14 @@ StepOutcome add_input_partition(RunContext& run) {
     run.send(api::AddPartitions{topic, added + 1});
     run.wait_until(run.limit, [&] { return run.rows().partitions.contains({topic, added}); });
     write_to_each(run, {{added, 0}}, 10);
-    run.note(History::Intervention::Kind::added_partitions, start);
+    run.note(History::Intervention::Kind::added_partitions, start, added);
 
-    // Clients would notice the partition after metadata.max.age.ms. Some refresh their metadata after a
-    // disconnect, some in a rebalance, and all at their start.
     RecentTraffic traffic(run.history, start);
     const auto reads_it = [&] { return traffic.totals().input.contains(added); };
-    for (int attempt = 0; attempt < 2 && !reads_it() && run.should_continue(); ++attempt) {
-        run.require(run.recorder.disconnect_clients());
-        run.wait(1s);
-        run.require(run.recorder.rebalance_groups());
-        run.wait_until(15s, reads_it);
-    }
-
-    if (!reads_it() && run.setup.instances) {
-        run.history.not_covered.push_back(
-            Text("The application was restarted to find the new partition. It may not find one by itself."));
-        control_application(run, AppStep::Action::restart, {});
-    }
-    if (!run.setup.instances) run.wait_until(5min, reads_it);
+    if (run.has_group())
+        hasten_subscribers(run, reads_it);
+    else
+        await_own_discovery(run, reads_it);
     run.await_application(reads_it);
     return {};
 }
@@ -166,6 +179,8 @@ StepOutcome add_input_partition(RunContext& run) {
 StepOutcome expire_committed_offsets(RunContext& run) {
     if (!run.setup.instances) return StepOutcome::skipped(Text("No command was given."));
     if (Text why = why_input_is_fixed(run); !why.empty()) return StepOutcome::inapplicable(std::move(why));
+    if (!run.has_group())
+        return StepOutcome::inapplicable(Text("The application is not in a consumer group."));
     if (!has_cleanup_policy(run, run.application.input_topic, "delete"))
         return StepOutcome::inapplicable(Text("The records of a compacted topic do not expire."));
     if (run.scenario.file.empty() && !run.scenario.checks.commands.empty()) {

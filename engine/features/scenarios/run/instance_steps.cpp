@@ -1,5 +1,6 @@
 #include "features/scenarios/run/instance_steps.h"
 
+#include "features/scenarios/run/instance_watch.h"
 #include "features/scenarios/run/instances.h"
 #include "features/scenarios/run/recent_traffic.h"
 #include "features/scenarios/run/run_context.h"
@@ -37,11 +38,12 @@ void start_and_await(RunContext& run, int instance) {
     const double start = run.now();
     if (!run.should_continue() || !run.require(run.deployment.start(instance))) return;
 
-    run.await_application([&] {
+    const auto works = [&] {
         if (has_done_since(run, Progress::worked, instance, start)) return true;
         const bool is_back = !run.has_group() || has_done_since(run, Progress::joined, instance, start);
         return is_back && run.recorder.has_worked_since(start);
-    });
+    };
+    run.await_application(works, instance);
 }
 
 /// With their defaults, some libraries wait minutes for a silent broker, and KafkaJS never leaves it. That
@@ -144,6 +146,12 @@ bool was_any_process_identified(const History& history) {
     return std::ranges::any_of(history.requests, [](const auto& it) { return it.instance.has_value(); });
 }
 
+/// SIGKILL and SIGSTOP would hit only `docker run` or `sudo`, and the application would seem to survive.
+StepOutcome out_of_reach() {
+    return StepOutcome::inapplicable(Text(
+        "An application in a container, or of another user, cannot be killed or frozen. Start it directly."));
+}
+
 StepOutcome add_instance(RunContext& run) {
     if (!run.has_group())
         return StepOutcome::inapplicable(Text("The application is not in a consumer group."));
@@ -158,7 +166,8 @@ StepOutcome add_instance(RunContext& run) {
     if (instance > 1) {
         const double start = run.now();
         join_under_load(run, instance, [] { return false; });
-        run.await_application([&] { return has_done_since(run, Progress::joined, instance, start); });
+        run.await_application([&] { return has_done_since(run, Progress::joined, instance, start); },
+                              instance);
         return {};
     }
 
@@ -174,6 +183,7 @@ StepOutcome remove_instance(RunContext& run) {
     const std::vector<int> running = run.deployment.running();
     if (running.size() < 2) return StepOutcome::skipped(Text("Only one instance is running."));
 
+    await_each_instance(run);
     stop_in_flight(run, running.back());
     const double stopped_at = run.now();
     run.surge_until(auto_commit_wait, [&] { return run.recorder.last(Progress::joined) > stopped_at; });
@@ -253,7 +263,7 @@ StepOutcome replace_frozen_instance(RunContext& run, const Round& round) {
 
     const double thawed_at = run.now();
     run.deployment.freeze(victim, false);
-    run.await_application([&] { return has_done_since(run, Progress::joined, victim, thawed_at); });
+    run.await_application([&] { return has_done_since(run, Progress::joined, victim, thawed_at); }, victim);
     run.await_work();
     return {};
 }
@@ -355,6 +365,9 @@ StepOutcome control_application(RunContext& run, AppStep::Action action, const R
     if (action != Action::await && action != Action::await_failover && !run.setup.instances)
         return StepOutcome::skipped(Text("No command was given."));
 
+    const bool needs_process = action == Action::kill || action == Action::freeze;
+    if (needs_process && !was_any_process_identified(run.history)) return out_of_reach();
+
     switch (action) {
     case Action::await:
         run.await_work();
@@ -391,6 +404,7 @@ StepOutcome control_application(RunContext& run, AppStep::Action action, const R
 
 StepOutcome crash_instance(RunContext& run, CrashStep::Moment moment, const Round& round) {
     if (!run.setup.instances) return StepOutcome::skipped(Text("No command was given."));
+    if (!was_any_process_identified(run.history)) return out_of_reach();
     run.await_first_commits();
 
     const Text why_not = why_no_such_moment(run.recorder, moment);

@@ -3,6 +3,7 @@
 #include "api/commands/fault_commands.h"
 #include "features/scenarios/run/cluster_steps.h"
 #include "features/scenarios/run/instance_steps.h"
+#include "features/scenarios/run/instance_watch.h"
 #include "features/scenarios/run/quota_changes.h"
 #include "features/scenarios/run/recent_traffic.h"
 #include "features/scenarios/run/run_context.h"
@@ -117,6 +118,12 @@ void await_recovery(RunContext& run, ScenarioLoad& load) {
     // A returning replica reveals lost records when it truncates its log, before it rejoins the ISR.
     await_cluster(run, AwaitStep::Condition::in_sync);
     restore_preferred_leaders(run);
+
+    if (lag_limit && run.scenario.checks.alive) {
+        const base::Duration usual_limit = std::exchange(run.limit, *lag_limit);
+        await_each_instance(run);
+        run.limit = usual_limit;
+    }
 
     stop_extra_instances(run);
     const bool is_alive = run.should_continue() && !run.deployment.fatal_exit();

@@ -1,6 +1,8 @@
 #include "features/scenarios/run/run_context.h"
 
+#include "features/scenarios/run/instance_watch.h"
 #include "features/scenarios/run/recent_traffic.h"
+#include "features/scenarios/verdict/verdict.h"
 
 #include <algorithm>
 #include <thread>
@@ -80,9 +82,10 @@ void RunContext::wait(base::Duration time) {
     commands->wait_until(time, [] { return false; });
 }
 
-bool RunContext::await_application(const Condition& condition) {
+bool RunContext::await_application(const Condition& condition, std::optional<int> instance) {
     const double start = now();
     RecentTraffic traffic(history, start);
+    InstanceWatch watch(*this);
     bool is_met = false;
     wait_until(limit + deployment.start_allowance(series.start_time), [&] {
         is_met = condition();
@@ -97,14 +100,28 @@ bool RunContext::await_application(const Condition& condition) {
     }
 
     History::Wait ended{.step = stage, .period = {start, now()}, .timed_out = !is_met};
-    if (!is_met) {
-        const std::vector<api::Client> clients = recorder.clients();
-        ended.is_connected = !clients.empty();
-        ended.is_throttled = std::ranges::any_of(clients, [](const auto& it) { return it.throttle_ms > 0; });
-        stop(Text("The application processed no record."));
-    }
+    if (!is_met) stop_after_timeout(ended, watch, instance);
     history.waits.push_back(std::move(ended));
     return is_met;
+}
+
+void RunContext::stop_after_timeout(History::Wait& wait, InstanceWatch& watch, std::optional<int> instance) {
+    const std::vector<api::Client> clients = recorder.clients();
+    wait.is_connected = !clients.empty();
+    wait.is_throttled = std::ranges::any_of(clients, [](const auto& it) { return it.throttle_ms > 0; });
+
+    const double halfway = (wait.period.start + wait.period.end) / 2;
+    const bool is_working =
+        recorder.has_worked_since(halfway) || recorder.last(Progress::committed) > halfway;
+    if (!is_working) return stop(Text("The application processed no record."));
+
+    if (deployment.running().size() > 1) {
+        const bool is_awaited_idle = instance && !watch.has_advanced(*instance, halfway);
+        wait.stopped_instance = is_awaited_idle ? instance : watch.find_stopped(halfway);
+    }
+    stop(wait.stopped_instance
+             ? stopped_instance_text(*wait.stopped_instance)
+             : Text("The application processed records, but not those that this step waits for."));
 }
 
 bool RunContext::await_work() {
@@ -177,8 +194,8 @@ bool RunContext::has_group() const {
            });
 }
 
-void RunContext::note(History::Intervention::Kind kind, double start) {
-    history.interventions.push_back({kind, {start, now()}});
+void RunContext::note(History::Intervention::Kind kind, double start, std::int32_t partition) {
+    history.interventions.push_back({kind, {start, now()}, partition});
 }
 
 HeldRequests::HeldRequests(RunContext& run, api::activity::Breakpoint breakpoint) : run_(run) {

@@ -15,6 +15,7 @@
 
 namespace scenarios {
 
+class InstanceWatch;
 class RunContext;
 
 /// How long to wait for a commit or a write. Kafka Streams makes them every 30 seconds by default.
@@ -73,8 +74,9 @@ public:
     bool wait_until(base::Duration time, const Condition& condition);
     void wait(base::Duration time);
     /// Waits for something that a working application does. After `limit`, or once the application is stuck,
-    /// it stops the run with a failed wait in the history.
-    bool await_application(const Condition& condition);
+    /// it stops the run with a failed wait in the history. Pass `instance` if the condition is about only
+    /// one.
+    bool await_application(const Condition& condition, std::optional<int> instance = {});
     /// Likewise, until the application processes another record.
     bool await_work();
     /// Waits until the input so far is committed, once in a series. Before its first commit, a restarted
@@ -102,7 +104,7 @@ public:
     /// Whether it has ever committed an offset to Kafka. It may keep them elsewhere.
     bool commits_offsets() const { return recorder.last(Progress::committed).has_value(); }
     /// Adds an intervention that ends now to the history.
-    void note(History::Intervention::Kind kind, double start);
+    void note(History::Intervention::Kind kind, double start, std::int32_t partition = 0);
 
     const RunSetup& setup;
     ScenarioRunner::Series& series;
@@ -124,6 +126,8 @@ public:
 private:
     static Text as_text(const Text& text) { return text; }
     static Text as_text(const base::Error& error) { return Text::verbatim(error.detail); }
+
+    void stop_after_timeout(History::Wait& wait, InstanceWatch& watch, std::optional<int> instance);
 
     Text error_;
     std::size_t reported_samples_ = 0;

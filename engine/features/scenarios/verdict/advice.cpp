@@ -340,7 +340,8 @@ Text Adviser::on_delays() const {
                     "and batches, or raise --recovery-timeout.");
     case Cause::unread_partition:
         return Text("The consumer never read one of the partitions. Subscribe to the topic instead of "
-                    "assigning fixed partitions, and let the client watch for new ones.");
+                    "assigning fixed partitions, and let the client watch for new ones. If you assign them "
+                    "yourself, list them again every minute, and read a new one from its start.");
     case Cause::too_slow:
         return Text("The consumer still works, but is too slow for the load. Process records in batches, "
                     "lower --rate, or raise --recovery-timeout.");

@@ -7,6 +7,7 @@
 #include "features/scenarios/verdict/record_causes.h"
 #include "features/scenarios/verdict/record_trace.h"
 #include "features/scenarios/verdict/stall_causes.h"
+#include "features/scenarios/verdict/verdict.h"
 
 #include <fmt/ranges.h>
 #include <functional>
@@ -240,7 +241,12 @@ Check check_pending(const Evidence& seen, const InputStates& inputs, Check check
     const History& history = seen.history;
     const State state = inputs.why_pending.cause == Cause::too_slow ? State::invalid : State::failed;
 
-    if (const auto* wait = first_of(history.waits, [](const auto& it) { return it.timed_out; })) {
+    const auto* wait = first_of(history.waits, [](const auto& it) { return it.timed_out; });
+    if (wait && wait->stopped_instance) {
+        check.set(state, stopped_instance_text(*wait->stopped_instance));
+    } else if (wait && inputs.why_pending.cause == Cause::unread_partition) {
+        check.set(state, Text("The inputs of one partition are still pending."));
+    } else if (wait) {
         check.set(state, Text("It made no progress in the step '%1'.", wait->step));
     } else if (!inputs.pending.empty()) {
         check.set(state, undelivered_text(*history.findings, inputs)).showing(inputs.pending.front());

@@ -64,6 +64,7 @@ struct History {
         };
         Kind kind = Kind::held_requests;
         Period period{};
+        std::int32_t partition = 0; ///< For `added_partitions`.
     };
 
     /// An unusual record in the input.
@@ -103,6 +104,8 @@ struct History {
         Period period{};
         bool timed_out = false;
         bool is_connected = true, is_throttled = false; ///< The state when the wait ended.
+        /// After a timeout: an instance that was running but no longer working, while another one was.
+        std::optional<int> stopped_instance{};
     };
 
     /// The final wait for the application's groups to commit all input.

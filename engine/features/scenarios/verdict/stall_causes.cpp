@@ -220,9 +220,28 @@ bool ignores_added_partition(const Evidence& seen) {
     });
     if (!added || seen.fetches.empty()) return false;
 
-    const auto highest =
-        std::ranges::max_element(seen.fetches, {}, [](const Fetch& it) { return it->partition; });
-    return highest->time() < added->period.start && seen.has_worked_after(added->period.start);
+    const auto reads_it = [&](const Fetch& it) { return it->partition == added->partition; };
+    return !first_of(seen.fetches, reads_it) && seen.has_worked_after(added->period.start);
+}
+
+/// A thread that has died explains itself as a process that has exited does: by its last requests.
+Diagnosis cause_of_stopped_instance(const Evidence& seen, int instance) {
+    const auto is_own = [&](const SeenAction& it) { return it.request->instance == instance; };
+    const std::array<const SeenAction*, 3> last_actions{
+        last_of(seen.writes, is_own), last_of(seen.commits, is_own), last_of(seen.failed_commits, is_own)};
+
+    double time = 0;
+    for (const SeenAction* action : last_actions)
+        if (action) time = std::max(time, action->time());
+    if (const Diagnosis cause = cause_of_exit(seen, instance, time + reaction_time / 2)) return cause;
+
+    // A client that knows of its removal from the group fails a commit without sending it.
+    const SeenAction* removal = last_of(seen.errors, [&](const SeenAction& it) {
+        return is_own(it) &&
+               (it.error == ErrorCode::unknown_member_id || it.error == ErrorCode::illegal_generation);
+    });
+    if (!removal || seen.join_after(removal->process(), removal->time())) return {};
+    return likely(Cause::no_rejoin, removal->time());
 }
 
 } // namespace
@@ -289,7 +308,8 @@ Diagnosis cause_of_stall(const Evidence& seen, const History::Wait& wait) {
 
     // A client fetches ahead, so a slow application may not have reached the bad record yet.
     const History::BadRecord* bad = blocking_record(seen, now);
-    if (bad && is_late_in_wait(last_advance(seen, bad->partition))) return {Cause::too_slow, now};
+    if (bad && !wait.stopped_instance && is_late_in_wait(last_advance(seen, bad->partition)))
+        return {Cause::too_slow, now};
 
     const Suspects suspects{{std::min(wait.period.start, last_work) - reaction_time, now}};
     if (const Diagnosis obstacle = find_obstacle(seen, suspects)) return obstacle;
@@ -297,6 +317,8 @@ Diagnosis cause_of_stall(const Evidence& seen, const History::Wait& wait) {
     if (wait.is_throttled) return {Cause::throttled, now};
     if (seen.fault_in({now, now}))
         return wait.is_connected ? Diagnosis() : likely(Cause::one_bootstrap_address, now);
+    if (wait.stopped_instance) return cause_of_stopped_instance(seen, *wait.stopped_instance);
+
     if (const Diagnosis jump = cause_of_any_jump(seen)) return jump;
     if (ignores_added_partition(seen) || misses_only_unread_partitions(seen))
         return likely(Cause::unread_partition, now);

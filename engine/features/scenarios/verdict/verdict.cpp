@@ -162,6 +162,10 @@ bool has_pending_inputs(const History& history) {
     return judging::classify_inputs(judging::Evidence(history)).has_pending;
 }
 
+Text stopped_instance_text(int instance) {
+    return Text("Instance %1 has stopped working, although its process is still running.", instance + 1);
+}
+
 Text lasting_denial_text(const History& history) {
     const History::Denial* denial = judging::lasting_denial(judging::Evidence(history));
     return denial ? judging::denial_text(denial->event) : Text();

@@ -19,4 +19,7 @@ bool has_pending_inputs(const History& history);
 /// Describes the refused login or denied request from which the application has not recovered, if any.
 Text lasting_denial_text(const History& history);
 
+/// Describes History::Wait::stopped_instance.
+Text stopped_instance_text(int instance);
+
 } // namespace scenarios
