@@ -20,6 +20,7 @@
 #include <QComboBox>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QSettings>
 #include <QSpinBox>
 #include <sys/wait.h>
 
@@ -62,6 +63,9 @@ private slots:
         f.find<QCheckBox>("aws")->setChecked(true);
 
         f.relaunch();
+        const QFile::Permissions permissions = QFile::permissions(QSettings().fileName());
+        QCOMPARE(permissions & (QFile::ReadOwner | QFile::ReadGroup | QFile::ReadOther), QFile::ReadOwner);
+
         f.find<QPushButton>("welcomeScenarios")->click();
         f.find<QAction>("copyScenarioCommand")->trigger();
         QCOMPARE(QApplication::clipboard()->text(),

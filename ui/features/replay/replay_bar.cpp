@@ -164,7 +164,7 @@ void ReplayBar::hideEvent(QHideEvent* event) {
 
 QString shownStepSentence(const Replay& replay) {
     const std::optional<ReplayStep>& step = replay.step();
-    if (!step) return ReplayBar::tr("No event was recorded before this time.");
+    if (!step) return ReplayBar::tr("No cluster event was recorded before this time.");
 
     const bool isExternal = replay.rows().cluster.external.has_value();
     const QString text = replaySentence(*step, isExternal);

@@ -5,6 +5,7 @@
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/icons.h"
 
+#include <QFile>
 #include <QRegularExpressionValidator>
 #include <QSettings>
 #include <QToolButton>
@@ -39,6 +40,13 @@ QString scenarioFieldSetting(const QWidget* field) {
     return "scenarios/options/"_L1 + field->objectName();
 }
 
+/// A command can contain a password. QSettings keeps the permissions of a file that it rewrites.
+void hideFromOtherUsers(QSettings& settings) {
+    QFile file(settings.fileName());
+    if (!file.exists()) settings.sync();
+    file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
+}
+
 QStringList splitScenarioTopics(QString list) {
     return list.replace(u',', u' ').split(u' ', Qt::SkipEmptyParts);
 }
@@ -58,6 +66,7 @@ ScenarioForm::ScenarioForm(QWidget* parent) : QWidget(parent) {
         QSettings settings;
         for (const QWidget* field : std::as_const(fields_))
             settings.setValue(scenarioFieldSetting(field), scenarioFieldValue(field));
+        hideFromOtherUsers(settings);
         countOptions();
     };
     for (const FormLayout* form : findChildren<FormLayout*>())
