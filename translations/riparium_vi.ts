@@ -5915,10 +5915,6 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
         <translation>Hãy bắt lỗi commit trong lúc rebalance và tiếp tục poll.</translation>
     </message>
     <message>
-        <source>The consumer never read one of the partitions. Subscribe to the topic instead of assigning fixed partitions, and let the client watch for new ones.</source>
-        <translation>Consumer chưa bao giờ đọc một trong các partition. Hãy subscribe topic thay vì gán partition cố định, và để client theo dõi các partition mới.</translation>
-    </message>
-    <message>
         <source>No key had several records to compare.</source>
         <translation>Không khóa nào có nhiều bản ghi để so sánh.</translation>
     </message>
@@ -7646,10 +7642,6 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
         <source>Producers write faster than this throttle, so the copy would never finish.</source>
         <translation>Producer ghi nhanh hơn giới hạn này, nên việc sao chép sẽ không bao giờ xong.</translation>
     </message>
-    <message>
-        <source>A broker does not report its free disk space. Check that the replicas fit.</source>
-        <translation>Có broker không báo dung lượng đĩa còn trống. Hãy kiểm tra xem các replica có vừa không.</translation>
-    </message>
     <message numerus="yes">
         <source>The replication factor is %1 in %n topics</source>
         <translation>
@@ -8441,6 +8433,46 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
     <message>
         <source>A quota may have held its heartbeats back.</source>
         <translation>Có thể một quota đã làm chậm các heartbeat của nó.</translation>
+    </message>
+    <message>
+        <source>%1 may not fit on broker %2, which does not report its free disk space. That needs Kafka 3.3 and Describe on the cluster. Otherwise check the disks yourself, and run the plan file with kafka-reassign-partitions.sh.</source>
+        <translation>%1 có thể không vừa trên broker %2, vì broker này không báo dung lượng đĩa còn trống. Việc đó cần Kafka 3.3 và quyền Describe trên cluster. Nếu không, hãy tự kiểm tra đĩa rồi chạy tệp kế hoạch bằng kafka-reassign-partitions.sh.</translation>
+    </message>
+    <message>
+        <source>%1 may outgrow the disk of broker %2 during its copy, because the cluster does not report its default throttle rate. Remove that rate, or use no throttle.</source>
+        <translation>%1 có thể lớn quá đĩa của broker %2 trong lúc sao chép, vì cluster không báo mức throttle mặc định. Hãy xóa mức đó, hoặc không dùng throttle.</translation>
+    </message>
+    <message>
+        <source>Producers write to %1 faster than %2/s lets broker %3 copy it, so the copy would never finish. Raise the throttle, and the cluster&apos;s default rate if that is lower.</source>
+        <translation>Producer ghi vào %1 nhanh hơn mức %2/s mà broker %3 được sao chép, nên việc sao chép sẽ không bao giờ xong. Hãy tăng throttle, và cả mức mặc định của cluster nếu mức đó thấp hơn.</translation>
+    </message>
+    <message>
+        <source>%1 would fill the disk of broker %2 beyond %3%, because it grows during its copy. Raise the throttle, or add storage.</source>
+        <translation>%1 sẽ làm đĩa của broker %2 đầy quá %3%, vì nó lớn thêm trong lúc sao chép. Hãy tăng throttle, hoặc thêm dung lượng lưu trữ.</translation>
+    </message>
+    <message>
+        <source>Riparium will not run this plan. %1</source>
+        <translation>Riparium sẽ không chạy kế hoạch này. %1</translation>
+    </message>
+    <message>
+        <source>The application processed records, but not those that this step waits for.</source>
+        <translation>Ứng dụng có xử lý bản ghi, nhưng không phải những bản ghi mà bước này đang chờ.</translation>
+    </message>
+    <message>
+        <source>The consumer never read one of the partitions. Subscribe to the topic instead of assigning fixed partitions, and let the client watch for new ones. If you assign them yourself, list them again every minute, and read a new one from its start.</source>
+        <translation>Consumer chưa bao giờ đọc một trong các partition. Hãy subscribe topic thay vì gán partition cố định, và để client theo dõi các partition mới. Nếu bạn tự gán, hãy liệt kê lại chúng mỗi phút, và đọc partition mới từ đầu.</translation>
+    </message>
+    <message>
+        <source>The inputs of one partition are still pending.</source>
+        <translation>Đầu vào của một partition vẫn đang chờ xử lý.</translation>
+    </message>
+    <message>
+        <source>Instance %1 has stopped working, although its process is still running.</source>
+        <translation>Instance %1 đã ngừng làm việc, dù tiến trình của nó vẫn đang chạy.</translation>
+    </message>
+    <message>
+        <source>An application in a container, or of another user, cannot be killed or frozen. Start it directly.</source>
+        <translation>Không thể buộc dừng hay đóng băng ứng dụng chạy trong container hoặc của người dùng khác. Hãy khởi động nó trực tiếp.</translation>
     </message>
 </context>
 <context>
@@ -25997,10 +26029,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Kéo dọc trục thời gian để phát lại cluster trên sơ đồ.</translation>
     </message>
     <message>
-        <source>No event was recorded before this time.</source>
-        <translation>Không có sự kiện nào được ghi trước thời điểm này.</translation>
-    </message>
-    <message>
         <source>In progress: %1.</source>
         <translation>Đang diễn ra: %1.</translation>
     </message>
@@ -26047,6 +26075,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Replay speed and zoom</source>
         <translation>Tốc độ phát lại và thu phóng</translation>
+    </message>
+    <message>
+        <source>No cluster event was recorded before this time.</source>
+        <translation>Không có sự kiện nào của cluster được ghi trước thời điểm này.</translation>
     </message>
 </context>
 <context>
