@@ -251,6 +251,27 @@ private slots:
         QVERIFY(cluster.plan.execution->progress().has_leftover_throttle);
     }
 
+    void a_hidden_rate_outlasts_its_plan_until_the_user_removes_it() {
+        Cluster cluster;
+        cluster.hides_rates = true;
+        QVERIFY(cluster.start());
+        cluster.configs["4"][admin::throttle_rate_keys[0]] = "777";
+
+        cluster.show(0, {4, 2, 3}, 4);
+        QVERIFY(cluster.round());
+        cluster.plan.execution->finish();
+        QVERIFY(cluster.plan.execution->progress().has_leftover_throttle);
+        QCOMPARE(cluster.configs["orders"].count(admin::throttled_leaders_key), 0U);
+
+        cluster.plan.throttle = admin::ReassignmentThrottle();
+        cluster.command.plan.moves = {{.key = {"orders", 1}, .to = {4, 2, 3}}};
+        VERIFY_FAILS_WITH(cluster.prepare(), "whose value Kafka hides");
+        QCOMPARE(cluster.configs["4"][admin::throttle_rate_keys[0]], "777");
+
+        QVERIFY(cluster.remove_throttle());
+        VERIFY_EMPTY(cluster.configs);
+    }
+
     void another_process_removes_a_leftover_throttle() {
         Cluster cluster;
         QVERIFY(cluster.start());

@@ -53,6 +53,7 @@ public:
     std::map<Request, kafka::ErrorCode> errors;
     std::map<std::int32_t, kafka::ErrorCode> partition_errors;
     std::map<Request, std::function<void()>> before_response; ///< They run on the client's thread.
+    bool hides_rates = false;
 
 private:
     using Call = test_support::ScriptedBroker::Call;
@@ -122,6 +123,7 @@ private:
                 auto& config = result.configs.emplace_back();
                 config.name = name;
                 config.value = value;
+                if (hides_rates && !is_topic) config.value.reset();
                 config.config_source = is_topic ? topic_source : broker_source;
             }
         }
