@@ -143,6 +143,10 @@
         <source>Consumer lag: time to catch up</source>
         <translation>Consumer lag: thời gian để bắt kịp</translation>
     </message>
+    <message>
+        <source>The dashboard “%1” cannot be read, and stays in %2: %3</source>
+        <translation>Không đọc được bảng theo dõi “%1”, và nó vẫn nằm trong %2: %3</translation>
+    </message>
 </context>
 <context>
     <name>ConfigRules</name>
@@ -8474,6 +8478,10 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
         <source>An application in a container, or of another user, cannot be killed or frozen. Start it directly.</source>
         <translation>Không thể buộc dừng hay đóng băng ứng dụng chạy trong container hoặc của người dùng khác. Hãy khởi động nó trực tiếp.</translation>
     </message>
+    <message>
+        <source>A stored file cannot be read</source>
+        <translation>Không đọc được một tệp đã lưu</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>
@@ -14945,6 +14953,13 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Cannot start ripariumctl. Install it beside riparium or on PATH. After app/run, wait until it is built.</source>
         <translation>Không thể khởi động ripariumctl. Hãy cài nó cạnh riparium hoặc trong PATH. Nếu dùng app/run, hãy đợi biên dịch xong.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::DamagedSettings</name>
+    <message>
+        <source>Some settings could not be read. The damaged file is kept as %1.</source>
+        <translation>Không đọc được một số cài đặt. Tệp bị hỏng được giữ lại với tên %1.</translation>
     </message>
 </context>
 <context>
@@ -33428,6 +33443,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>No file could be created in %1. Check its permissions and the free space.</source>
         <translation>Không tạo được tệp trong %1. Hãy kiểm tra quyền truy cập và dung lượng trống.</translation>
+    </message>
+    <message>
+        <source>The workspace file %1 was written by a newer Riparium, and was left as it is.</source>
+        <translation>Tệp không gian làm việc %1 do một phiên bản Riparium mới hơn ghi, nên được giữ nguyên.</translation>
     </message>
 </context>
 <context>
