@@ -46,23 +46,20 @@ std::string masked_query(std::string_view query) {
     return fmt::to_string(fmt::join(parameters, "&"));
 }
 
-/// `credential` points into `text`.
-bool may_be_masked(std::string_view credential, std::string_view text, bool is_command) {
+/// Only the password of a URL is masked, because a command could run the value of a variable. `credential`
+/// points into `text`.
+bool may_be_masked(std::string_view credential, std::string_view text) {
     const auto start = static_cast<std::size_t>(credential.data() - text.data());
-    if (text.substr(start + credential.size()).starts_with('@')) // The password of a URL.
-        return credential.find_first_of("$`;|&<>()\\/?#'\" \t\r\n") == std::string_view::npos;
-
-    // A command could run the value of a variable. In a connector, a space starts the next setting.
-    return !is_command && start > 0 && text[start - 1] != ' ' &&
-           credential.find(' ') == std::string_view::npos;
+    return text.substr(start + credential.size()).starts_with('@') &&
+           credential.find_first_of("$`;|&<>()\\/?#'\" \t\r\n") == std::string_view::npos;
 }
 
-std::string masked_text(std::string_view text, bool is_command) {
+std::string masked_text(std::string_view text) {
     std::string masked;
     std::size_t copied = 0;
 
     for (const std::string_view credential : base::embedded_credentials(text)) {
-        if (!may_be_masked(credential, text, is_command)) continue;
+        if (!may_be_masked(credential, text)) continue;
 
         const auto start = static_cast<std::size_t>(credential.data() - text.data());
         masked.append(text.substr(copied, start - copied)).append(base::secret_mask);
@@ -87,8 +84,7 @@ std::string masked_url(std::string_view url) {
 
 std::string masked_value(const api::Approval& approval) {
     if (approval.kind == api::ApprovalKind::webhook) return masked_url(approval.value);
-    if (approval.kind == api::ApprovalKind::command) return masked_text(approval.value, true);
-    if (approval.kind == api::ApprovalKind::declared_connector) return masked_text(approval.value, false);
+    if (approval.kind == api::ApprovalKind::command) return masked_text(approval.value);
     return approval.value;
 }
 
