@@ -186,13 +186,8 @@ void Lifecycle::run_step(const std::vector<NodeHost*>& nodes, Fleet::Operation o
 }
 
 void Lifecycle::open_other_nodes() {
-    if (const auto saved = cluster_.save_topology(); !saved) {
-        // No segment may move to a store that the next start would not know.
-        // That start would also refuse the brokers' folders without a node list.
-        const bool has_list = cluster_.posix_disk.exists(cluster_.data_dir.path() / node_list_name);
-        if (cluster_.layout.tiered_storage || !has_list) return fail(saved.error());
-        base::log::warn("cluster", "{}", saved.error().detail);
-    }
+    // The next start must know these listeners and this remote store. An unchanged file is not written.
+    if (const auto saved = cluster_.save_topology(); !saved) return fail(saved.error());
 
     if (!findings_reported_) report_ineffective_configs(cluster_, cluster_.layout.broker_config);
     if (!std::exchange(findings_reported_, true)) {

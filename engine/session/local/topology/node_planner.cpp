@@ -1,10 +1,29 @@
 #include "session/local/topology/node_planner.h"
 
+#include "kafka/metadata/image.h"
 #include "session/local/security/enforced_settings.h"
 #include "session/local/tiered/store_lifecycle.h"
 #include "session/local/topology/layout_merge.h"
+#include "session/local/topology/metadata_scan.h"
 
 namespace local {
+
+namespace {
+
+/// Adds the brokers' configs in the metadata log, which a release that accepted any may have written. A
+/// static value takes their place, so that --config lets the cluster start and the config be deleted.
+api::ClusterLayout with_dynamic_configs(api::ClusterLayout layout, ClusterContext& cluster) {
+    if (cluster.data_dir.temporary()) return layout;
+
+    const metadata::ClusterImage image = newest_image(cluster.encrypted_disk, cluster.data_dir.path());
+    for (const auto& [resource, configs] : image.configs()) {
+        if (resource.type == metadata::ConfigResourceType::broker)
+            layout.broker_config.insert(configs.begin(), configs.end());
+    }
+    return layout;
+}
+
+} // namespace
 
 NodePlanner::NodePlanner(ClusterContext& cluster)
     : cluster_(cluster), initial_layout_(cluster.layout),
@@ -59,7 +78,8 @@ base::Result<> NodePlanner::load() {
     if (!stored) return stored.error();
 
     if (cluster_.options.override_layout) cluster_.options.override_layout(stored->layout);
-    if (auto enforced = check_security_enforced(stored->layout); !enforced) return enforced;
+    if (auto enforced = check_security_enforced(with_dynamic_configs(stored->layout, cluster_)); !enforced)
+        return enforced;
     if (!folder.temporary())
         if (auto kept = reconcile_remote_store(folder.path(), stored->layout); !kept) return kept;
     if (const auto problems = api::problems_of(stored->layout); !problems.empty()) {
