@@ -97,7 +97,8 @@ void require_action(const Call& call, const std::string& action, const std::stri
     if (!decision.allowed) deny_access(call, denial_message(call.caller, action, resource, decision));
 
     // As on AWS, identity policies count for a key only if its own policy names the caller or the account.
-    if (policy && action.starts_with("kms:") && !policy->evaluate(request).statement) {
+    if (policy && action.starts_with("kms:") &&
+        !policy->evaluate(call.gateway.identity_store().with_principal(request)).statement) {
         deny_access(call, fmt::format("User: {} is not authorized to perform: {} on resource: {} because no "
                                       "resource-based policy allows the {} action",
                                       call.caller, action, resource, action));

@@ -73,6 +73,9 @@ public:
     bool trusts_service(const RequestContext& context) const;
     bool contains(std::string_view arn) const { return find_identity(arn) != nullptr; }
 
+    /// Returns `context` with the caller's full ARN.
+    RequestContext with_principal(RequestContext context) const;
+
 private:
     struct Identity {
         std::map<std::string, Policy> policies;
@@ -82,8 +85,6 @@ private:
     };
     /// Accepts an ARN with or without its path. Returns null if it is unknown.
     const Identity* find_identity(std::string_view arn) const;
-    /// Returns `context` with the caller's full ARN.
-    RequestContext with_principal(RequestContext context) const;
     /// Returns why a session with a valid signature has ended early, if it has.
     std::optional<AuthError> check_session(const std::string& arn, std::string_view unique_id,
                                            base::TimestampMs issued) const;

@@ -115,14 +115,18 @@ bool has_unknown_value(std::string_view key, const RequestContext& context) {
 
     if (name.starts_with(tag_key))
         return !context.tags && context.resource != "*" && service != "kafka-cluster:";
-    if (RequestContext::is_known_key(key) || name == "kms:viaservice") return false;
+    if (RequestContext::is_known_key(key) || name == "kms:viaservice" || name == "s3:tlsversion")
+        return false;
     if (name == "aws:tokenissuetime") return principal_arn(context.caller) != context.caller;
 
     if (name.starts_with("aws:requesttag/") || name == "aws:tagkeys") {
         constexpr const char* tagging_actions[] = {"*:create*", "*:put*", "*:register*", "*:run*", "*tag*"};
+        constexpr const char* untagged_actions[] = {"kafka-cluster:*", "*:list*",          "*:putrecord*",
+                                                    "*:putitem",       "*:putlogevents",   "*:putmetricdata",
+                                                    "*:putevents",     "*:createlogstream"};
         const auto is_action = [&](std::string_view pattern) { return matches(pattern, action); };
-        return service != "kafka-cluster:" && !is_action("*:list*") &&
-               std::ranges::any_of(tagging_actions, is_action);
+        return std::ranges::any_of(tagging_actions, is_action) &&
+               std::ranges::none_of(untagged_actions, is_action);
     }
     return name.starts_with("aws:principaltag/") || name == "aws:userid" ||
            (!service.empty() && name.starts_with(service));

@@ -109,6 +109,8 @@ private slots:
               {"s3:prefix", "s3:ListBucket", true},
               {"aws:RequestTag/stage", "kafka:CreateClusterV2", true},
               {"aws:TagKeys", "kafka:UntagResource", true},
+              {"aws:TagKeys", "firehose:PutRecordBatch", false},
+              {"s3:TlsVersion", "s3:GetObject", false},
               {"aws:TagKeys", "kafka-cluster:CreateTopic", false},
               {"aws:ResourceTag/stage", "sqs:DeleteQueue", true},
               {"aws:ResourceTag/stage", "kafka-cluster:ReadData", false},
