@@ -204,7 +204,9 @@ void apply_mapping_request(const Call& call, const Request& in, EventSourceMappi
 
     if (settings.filters.size() > 10) throw_invalid_mapping("A mapping can have at most 10 filter patterns.");
     for (const FilterPattern& filter : settings.filters) {
-        if (const auto parsed = pipelines::EventFilter::parse({filter.pattern}); !parsed)
+        // A stored filter that is no longer accepted must not prevent other changes, such as disabling.
+        if (const auto parsed = pipelines::EventFilter::parse({filter.pattern});
+            !parsed && in.filter_criteria.is_set())
             throw_invalid_mapping(parsed.error().detail);
     }
     check_source_access(settings);
