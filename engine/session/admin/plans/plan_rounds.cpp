@@ -162,14 +162,14 @@ Awaitable<base::Result<>> prepare_plan(client::ClusterClient& client, PlanRun& r
     if (!foreign.empty() && api::count_moves(placement, *plan).replicas > 0)
         co_return base::Error(base::ErrorCategory::refused, foreign.refusal() + " Nothing was changed.");
 
-    const WantedThrottle wanted(placement, plan->moves, command.limits.throttle);
-    const auto can_throttle = co_await run.throttle.check(client, placement, wanted);
-    if (!can_throttle) co_return explain_throttle_error(can_throttle);
-
     const api::PlanLimits limits = api::limits_in_force(command.limits, run.cluster.default_throttle);
     if (const api::Text obstacle = api::first_copy_obstacle(placement, *plan, limits.throttle);
         !obstacle.empty())
         co_return base::Error(base::ErrorCategory::refused, obstacle.english() + " Nothing was changed.");
+
+    const WantedThrottle wanted(placement, plan->moves, command.limits.throttle);
+    const auto can_throttle = co_await run.throttle.check(client, placement, wanted);
+    if (!can_throttle) co_return explain_throttle_error(can_throttle);
 
     run.execution.emplace(new_plan_record(placement, std::move(*plan), command.limits, started_ms));
     co_return base::Result<>();
