@@ -112,7 +112,9 @@ def check_described_enums(sources):
                 it for home in homes for other, (_, it) in sources.items() if library_folder(other) == home
             )
             declared = re.search(rf'^enum class {name}\b[^{{]*{{([^}}]*)', library, re.M)[1]
-            for missing in sorted(set(re.findall(r'\w+', declared)) - set(re.findall(r'\w+', listed))):
+            for missing in sorted(
+                set(re.findall(r'[A-Za-z_]\w*', declared)) - set(re.findall(r'\w+', listed))
+            ):
                 yield f'{path}: {name}::{missing} is not described'
 
 

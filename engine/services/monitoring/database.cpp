@@ -40,17 +40,18 @@ Database::Database(const std::filesystem::path& file) {
     run("PRAGMA journal_mode = WAL");
     run("PRAGMA synchronous = NORMAL"); // A power loss can drop the last rows but not corrupt the file.
     run("PRAGMA cache_size = -512");
-    if (version < metrics_database_version) migrate();
+    migrate(version);
 }
 
-/// The first version has the positions of the log levels instead of their names. Each statement may be
-/// repeated.
-void Database::migrate() {
-    if (number("SELECT count(*) FROM sqlite_master WHERE name = 'lines'") > 0) {
+/// The first version has the positions of the log levels instead of their names. Its release ignores the
+/// version, so it may have appended such lines to a migrated file.
+void Database::migrate(std::int64_t version) {
+    if (number("SELECT count(*) FROM sqlite_master WHERE name = 'lines'") > 0 &&
+        number("SELECT typeof(level) = 'integer' FROM lines ORDER BY id DESC LIMIT 1") > 0) {
         run("UPDATE lines SET level = CASE level WHEN 0 THEN 'trace' WHEN 1 THEN 'debug' WHEN 2 THEN 'info' "
             "WHEN 3 THEN 'warn' WHEN 4 THEN 'error' ELSE level END");
     }
-    run("PRAGMA user_version = 2");
+    if (version < metrics_database_version) run("PRAGMA user_version = 2");
 }
 
 std::optional<base::Error> Database::newer_version_error() const {

@@ -51,7 +51,7 @@ public:
 
 private:
     void check(int code);
-    void migrate();
+    void migrate(std::int64_t version);
 
     sqlite3* handle_ = nullptr;
     std::map<const char*, sqlite3_stmt*> statements_;

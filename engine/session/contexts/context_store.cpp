@@ -332,9 +332,10 @@ base::Result<> split_off_secrets(const fs::path& folder, const ContextChange& ch
     }
 
     const SecretsRef replaced = std::exchange(file.secrets, {});
-    if (!secrets.properties.empty())
-        file.secrets = {fmt::format("{:02x}", fmt::join(net::secure_random(16), "")),
-                        is_keyring_available() ? 1 : 0};
+    if (!secrets.properties.empty()) {
+        file.secrets.id = fmt::format("{:02x}", fmt::join(net::secure_random(16), ""));
+        file.secrets.keyring_items = is_keyring_available() ? 1 : 0;
+    }
     if (replaced.id.empty() && file.secrets.id.empty()) return {};
 
     if (const auto announced = change.announce({file.context.name, {replaced, file.secrets}}); !announced)

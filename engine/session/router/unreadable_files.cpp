@@ -1,28 +1,39 @@
 #include "session/router/unreadable_files.h"
 
 #include "platform/damaged_files.h"
+#include "platform/files.h"
 #include "services/monitoring/settings_file.h"
 #include "session/router/template_store.h"
 
 #include <fmt/format.h>
+#include <utility>
 
 namespace router {
 
-std::vector<std::string> unreadable_files(const std::filesystem::path& folder) {
-    std::vector<std::string> messages;
-    if (folder.empty()) return messages;
+bool UnreadableFiles::update(const std::filesystem::path& folder, std::vector<std::string>& messages) {
+    if (folder.empty()) return false;
 
-    if (const auto templates = TemplateStore{folder / template_file_name}.load(); !templates)
-        messages.push_back(templates.error().detail);
-    if (const auto settings = monitoring::read_settings_file(folder); !settings)
-        messages.push_back(settings.error().detail);
-
-    for (const std::filesystem::path& file : platform::damaged_files(folder)) {
-        messages.push_back(fmt::format("{} was set aside, and what could not be read from it is missing. "
-                                       "Delete it to dismiss this problem.",
-                                       file.string()));
+    std::vector<Stamp> stamps;
+    for (const char* name : {template_file_name, monitoring::settings_name}) {
+        const auto status = platform::file_status(folder / name).value_or(platform::FileStatus());
+        stamps.push_back({status.changed.seconds, status.changed.nanoseconds, status.size});
     }
-    return messages;
+
+    if (std::exchange(stamps_, stamps) != stamps) {
+        file_errors_.clear();
+        if (const auto templates = TemplateStore{folder / template_file_name}.load(); !templates)
+            file_errors_.push_back(templates.error().detail);
+        if (const auto settings = monitoring::read_settings_file(folder); !settings)
+            file_errors_.push_back(settings.error().detail);
+    }
+
+    std::vector<std::string> found = file_errors_;
+    for (const std::filesystem::path& file : platform::damaged_files(folder)) {
+        found.push_back(fmt::format("{} was set aside, and what could not be read from it is missing. "
+                                    "Delete it to dismiss this problem.",
+                                    file.string()));
+    }
+    return std::exchange(messages, found) != found;
 }
 
 } // namespace router

@@ -1,17 +1,24 @@
 #pragma once
-// Finds the stored files of a cluster that cannot be read. Any thread that may read files.
+// Finds the stored files of a cluster that cannot be read. One thread, which may read files.
 
+#include <array>
 #include <filesystem>
 #include <string>
 #include <vector>
 
 namespace router {
 
-/// How often a session looks again, so that a problem ends soon after the user has repaired its file.
-inline constexpr int unreadable_files_interval_s = 5;
+class UnreadableFiles {
+public:
+    /// Sets `messages` to the cause and the next step for each file, and returns whether they have changed.
+    /// It parses a file only after it has changed, so it may be called every second.
+    /// `folder` is the data folder of a local cluster, or the state folder of a context. It may be empty.
+    bool update(const std::filesystem::path& folder, std::vector<std::string>& messages);
 
-/// Returns a message with the cause and the next step for each file. `folder` is the data folder of a local
-/// cluster, or the state folder of a context. It may be empty.
-std::vector<std::string> unreadable_files(const std::filesystem::path& folder);
+private:
+    using Stamp = std::array<std::int64_t, 3>;
+    std::vector<Stamp> stamps_; ///< Of the files that users may edit, as of the last read.
+    std::vector<std::string> file_errors_;
+};
 
 } // namespace router

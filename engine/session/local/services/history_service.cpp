@@ -17,9 +17,8 @@ void HistoryService::on_opened() {
     EventHistoryFile::Loaded loaded = EventHistoryFile::load(cluster_.data_dir.path());
     history_ = std::move(loaded.history);
     for (const std::filesystem::path& file : loaded.damaged) {
-        if (const auto kept = platform::set_aside_damaged(file, "the event history is damaged"); !kept)
-            return base::log::warn("cluster", "The event history is not being saved: {}",
-                                   kept.error().detail);
+        const auto kept = platform::set_aside_damaged(file, "the event history is damaged");
+        if (!kept) return base::log::warn("cluster", "Events are not being saved: {}", kept.error().detail);
     }
 
     file_ = std::make_shared<EventHistoryFile>(cluster_.data_dir.path());

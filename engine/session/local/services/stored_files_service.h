@@ -12,19 +12,14 @@ public:
     explicit StoredFilesService(ClusterContext& cluster) : cluster_(cluster) {}
 
     void register_commands(router::CommandRouter&) override {}
-    void start() override { check(); }
+    void start() override { tick(); }
     void tick() override {
-        if (++ticks_ % router::unreadable_files_interval_s == 0) check();
+        if (files_.update(cluster_.data_dir.path(), cluster_.row.unreadable_files)) cluster_.publish_row();
     }
 
 private:
-    void check() {
-        const std::vector<std::string> found = router::unreadable_files(cluster_.data_dir.path());
-        if (std::exchange(cluster_.row.unreadable_files, found) != found) cluster_.publish_row();
-    }
-
     ClusterContext& cluster_;
-    std::int64_t ticks_ = 0;
+    router::UnreadableFiles files_;
 };
 
 } // namespace local

@@ -2,6 +2,7 @@
 
 #include "base/log.h"
 #include "io/net/range_claim.h"
+#include "platform/damaged_files.h"
 #include "platform/descriptor.h"
 #include "platform/files.h"
 #include "platform/posix_disk.h"
@@ -138,7 +139,7 @@ AddressRegistry::Entries AddressRegistry::read() const {
     boost::system::error_code failed;
     const json::value parsed = content ? json::parse(base::as_text(*content), failed) : json::value();
     if (!content || failed || !parsed.is_object()) {
-        base::log::warn("cluster", "{} cannot be read and will be recreated", file_.string());
+        (void)platform::set_aside_damaged(file_, "it is not a list of address ranges");
         return entries;
     }
 
