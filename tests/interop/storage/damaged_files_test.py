@@ -62,6 +62,49 @@ class DamagedFiles(unittest.TestCase):
             self.assertIn('orders', server.ctl('topic', 'list'))
         self.assertNotIn('reset', json.loads(nodes.read_text()))
 
+    def test_a_cluster_that_has_lost_metadata_does_not_start_until_it_has_a_copy(self):
+        [log] = self.data.glob('controller-101/__cluster_metadata-0/*.log')
+        intact = log.read_bytes()
+
+        for content in intact[:-200], intact[:200] + b'x' + intact[201:], b'':
+            log.write_bytes(content)
+            self.assertIn('has lost records', ripariumctl('serve', '-d', self.data, code=1, timeout=60))
+            self.assertEqual(log.read_bytes(), content)
+
+        (self.data / 'controller-101/recovery-point-offset-checkpoint').unlink()
+        self.assertIn('has lost records', ripariumctl('serve', '-d', self.data, code=1, timeout=60))
+        log.write_bytes((self.data / 'broker-1/__cluster_metadata-0' / log.name).read_bytes())
+        with self.server() as server:
+            self.assertIn('orders', server.ctl('topic', 'list'))
+
+    def test_records_that_a_stopped_cluster_has_lost_are_a_problem(self):
+        with self.server() as server:
+            server.ctl('produce', 'orders', '--partition', '0', stdin='a\nb\n')
+        [log] = self.data.glob('broker-1/orders-0/*.log')
+        log.write_bytes(log.read_bytes()[:-1])
+
+        with self.server():
+            until_equal(
+                lambda: [
+                    it.get('records') for it in status(self.data)['problems'] if it['kind'] == 'records_lost'
+                ],
+                [2],
+            )
+
+    def test_a_lost_ca_is_not_replaced_by_itself(self):
+        with self.server() as server:
+            server.ctl('cluster', 'listeners', 'mtls')
+
+        for name in 'ca.pem', 'ca.crl':
+            key = (self.data / 'security/ca.key').read_bytes()
+            (self.data / 'security' / name).unlink()
+            self.assertRegex(ripariumctl('serve', '-d', self.data, code=1, timeout=60), f'{name}.*Restore it')
+            self.assertEqual((self.data / 'security/ca.key').read_bytes(), key)
+
+            ripariumctl('certificate', 'reset', '-d', self.data, '--yes')
+            with self.server():
+                pass
+
     def test_an_unknown_member_of_the_node_list_survives_a_change(self):
         nodes = self.data / 'nodes.json'
         nodes.write_text(json.dumps({**json.loads(nodes.read_text()), 'owner': 'ada'}))
@@ -116,6 +159,7 @@ class DamagedFiles(unittest.TestCase):
             self.write(folder / 'cluster-id', '')
             self.assertIn('cluster-id', ripariumctl('topic', 'list', '--context', 'lab', code=1))
             self.assertEqual((folder / 'cluster-id').read_text(), '')
+            self.assertIn('may protect', ripariumctl('topic', 'create', 'a', '-b', 'localhost:9092', code=1))
 
     def test_changes_at_the_same_time_all_take_effect(self):
         ripariumctl('context', 'create', 'busy', '-b', '127.0.0.1:1', '--read-write')

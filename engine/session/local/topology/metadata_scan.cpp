@@ -3,8 +3,10 @@
 #include "kafka/node/metadata_log.h"
 #include "kafka/node/metadata_snapshots.h"
 #include "kafka/records/batch.h"
+#include "kafka/storage/checkpoint_file.h"
 
 #include <charconv>
+#include <fmt/ranges.h>
 
 namespace local {
 
@@ -100,7 +102,71 @@ bool may_have_records_after(platform::Disk& disk, const fs::path& folder, Offset
     return !last || *last > known;
 }
 
+/// The offset after the node's latest snapshot and the intact batches of its metadata log. Unset if a file
+/// cannot be opened, which the node reports itself.
+std::optional<Offset> intact_end_of(platform::Disk& disk, const fs::path& folder) {
+    Offset end{0};
+    const auto entries = disk.list(folder);
+    if (!entries) return end;
+
+    node::SnapshotStore snapshots(disk);
+    if (snapshots.open(folder) && snapshots.latest()) end = snapshots.latest()->end;
+
+    for (const auto& entry : *entries) {
+        if (!entry.name.ends_with(".log")) continue;
+        const auto content = platform::read_file(disk, folder / entry.name, max_metadata_segment_bytes);
+        if (!content) return std::nullopt;
+
+        records::BatchWalker walk(*content);
+        while (const auto at = walk.next()) {
+            if (!records::crc_matches(at->bytes)) return end;
+            end = std::max(end, Offset(at->header.next_offset()));
+        }
+    }
+    return end;
+}
+
+/// The log's end at a controller's clean shutdown, or 0. After a crash, the checkpoint is out of date.
+Offset end_at_shutdown(platform::Disk& disk, const fs::path& node) {
+    if (!disk.exists(node / ".kafka_cleanshutdown")) return Offset(0);
+    const auto offsets = storage::read_offsets(disk, node / storage::recovery_point_checkpoint);
+    return offsets && !offsets->empty() ? offsets->begin()->second : Offset(0);
+}
+
 } // namespace
+
+base::Result<> check_metadata_logs(platform::Disk& disk, const fs::path& data_dir) {
+    const auto entries = disk.list(data_dir);
+    if (!entries) return {};
+
+    const auto is_broker_with_metadata = [&](const auto& entry) {
+        return entry.name.starts_with(broker_prefix) &&
+               intact_end_of(disk, data_dir / entry.name / metadata_folder) > Offset(0);
+    };
+
+    std::size_t controllers = 0;
+    std::vector<std::string> damaged;
+    for (const auto& entry : *entries) {
+        const fs::path node = data_dir / entry.name;
+        if (!entry.name.starts_with("controller-") || !disk.exists(node / "meta.properties")) continue;
+        ++controllers;
+
+        const auto end = intact_end_of(disk, node / metadata_folder);
+        if (!end) continue;
+        if (*end < end_at_shutdown(disk, node) ||
+            (*end == Offset(0) && std::ranges::any_of(*entries, is_broker_with_metadata)))
+            damaged.push_back(node / metadata_folder);
+    }
+
+    // A majority with complete logs elects one of its own, and repairs the others.
+    if (damaged.empty() || 2 * damaged.size() < controllers) return {};
+    return base::Error(
+        base::ErrorCategory::corruption,
+        fmt::format("The metadata log in {} has lost records, so topics, users or ACLs would be missing. "
+                    "Restore it from a backup. Or replace its .log files by those in a broker's {}, and "
+                    "delete the controller's {}.",
+                    fmt::join(damaged, " and "), metadata_folder, storage::recovery_point_checkpoint));
+}
 
 metadata::ClusterImage newest_image(platform::Disk& disk, const fs::path& data_dir) {
     metadata::ClusterImage newest;

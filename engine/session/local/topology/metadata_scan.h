@@ -14,6 +14,9 @@ namespace local {
 /// Returns each broker's AZ and replica count; empty for a new folder. Reading stops at an unreadable tail,
 /// which is treated as the result of a crash. REQUIRES: no node is running in the folder.
 Assignments scan_assignments(platform::Disk& disk, const std::filesystem::path& data_dir);
+/// Fails if half of the controllers or more have lost records of the log. A start would overwrite the
+/// brokers' copies.
+base::Result<> check_metadata_logs(platform::Disk& disk, const std::filesystem::path& data_dir);
 /// These three functions also require that no node is running in the folder.
 metadata::ClusterImage newest_image(platform::Disk& disk, const std::filesystem::path& data_dir);
 bool has_acls(platform::Disk& disk, const std::filesystem::path& data_dir);

@@ -76,6 +76,7 @@ base::Result<> NodePlanner::load() {
     const DataDir& folder = cluster_.data_dir;
     auto stored = read_stored();
     if (!stored) return stored.error();
+    if (auto intact = check_metadata_logs(cluster_.encrypted_disk, folder.path()); !intact) return intact;
 
     if (cluster_.options.override_layout) cluster_.options.override_layout(stored->layout);
     if (auto enforced = check_security_enforced(with_dynamic_configs(stored->layout, cluster_)); !enforced)
