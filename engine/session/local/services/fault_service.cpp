@@ -26,7 +26,6 @@ void FaultService::register_commands(router::CommandRouter& router) {
     // Afterwards, there may be no node left that knows the committed offsets.
     const auto lose_data = [this](api::RequestId request_id, const auto& command) {
         store_losses();
-        may_have_lost_data_ = true;
 
         // The nodes report commits until they are down.
         const auto finish = [this, request_id](api::ResponseBody body) {
@@ -53,10 +52,12 @@ void FaultService::on_opened() {
     const auto stored = load_losses(cluster_.encrypted_disk, cluster_.data_dir.path());
     if (stored) return cluster_.state.restore_loss_state(*stored);
 
-    const auto kept =
+    // An intact file may be unreadable for now, for example while its key is disabled.
+    stores_losses_ =
+        stored.error().is(base::ErrorCategory::corruption) &&
         platform::set_aside_damaged(cluster_.data_dir.path() / loss_list_name, stored.error().detail);
-    stores_losses_ = kept.has_value();
-    if (!kept) base::log::warn("cluster", "{}", kept.error().detail);
+    if (!stores_losses_)
+        base::log::warn("cluster", "Lost records are not tracked: {}", stored.error().detail);
 }
 
 void FaultService::start() {
@@ -71,9 +72,9 @@ void FaultService::tick() {
 }
 
 void FaultService::on_stopping() {
-    // The stop may have interrupted a command that loses data.
-    if (cluster_.state.losses_changed() || may_have_lost_data_) store_losses();
-    stores_losses_ = may_have_lost_data_ = false;
+    // The next start compares the logs with these committed offsets.
+    store_losses();
+    stores_losses_ = false;
 }
 
 void FaultService::stop() {

@@ -34,8 +34,7 @@ private:
     ClusterContext& cluster_;
     capture::RequestCapture& request_capture_;
     std::optional<NodeCommands> nodes_;
-    bool stores_losses_ = false;      ///< The data folder is open and is not temporary.
-    bool may_have_lost_data_ = false; ///< Since the cluster started.
+    bool stores_losses_ = false; ///< The data folder is open and is not temporary.
 };
 
 } // namespace local
