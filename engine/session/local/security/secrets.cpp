@@ -101,7 +101,22 @@ base::Result<> Secrets::prepare() {
     const platform::DirectoryLock lock(folder_);
     if (exists()) {
         const auto ready = signer();
-        return ready ? base::Result<>() : ready.error();
+        if (!ready) return ready.error();
+        if (revoked()) return {};
+        return base::Error(
+            ErrorCategory::corruption,
+            fmt::format("The revoked certificates cannot be read from {}. Restore it. Or delete it, "
+                        "and replace the CA with 'ripariumctl certificate reset'.",
+                        revocations().string()));
+    }
+
+    // The certificates of nodes show that there was a CA.
+    if (const auto signed_for_nodes = nodes(); signed_for_nodes && !signed_for_nodes->empty()) {
+        return base::Error(
+            ErrorCategory::corruption,
+            fmt::format("{} is missing, and a new CA would lock out every client. Restore it, or "
+                        "replace the CA with 'ripariumctl certificate reset'.",
+                        authority().string()));
     }
 
     const auto made = generate_cluster_ca(clock_.wall_ms());
@@ -114,11 +129,9 @@ base::Result<> Secrets::install_ca(const crypto::Identity& made) {
     // Keep the revocations, because the same CA may be renewed or imported again.
     const auto before = revoked();
     if (std::error_code error; !before && fs::exists(revocations(), error)) {
-        return base::Error(
-            base::ErrorCategory::corruption,
-            fmt::format("{} cannot be read: {}. Restore it, or delete it to accept the revoked "
-                        "certificates again.",
-                        revocations().string(), before.error().with_name()));
+        return base::Error(base::ErrorCategory::corruption,
+                           fmt::format("{} cannot be read: {}. Restore it, or delete it and try again.",
+                                       revocations().string(), before.error().with_name()));
     }
 
     const auto list =
