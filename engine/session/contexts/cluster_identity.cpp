@@ -187,8 +187,15 @@ base::Result<> check_other_contexts(const api::Context& context, const std::stri
         if (other.name == context.name || !(other.read_only || (other.production && lacks_confirmation)))
             continue;
 
-        const std::string other_id =
-            read_cluster_id(store.state_folder(other.name) / cluster_id_name, other).accepted;
+        const std::filesystem::path file = store.state_folder(other.name) / cluster_id_name;
+        if (const auto readable = check_cluster_id_file(file); !readable) {
+            return base::Error(
+                base::ErrorCategory::refused,
+                fmt::format("Nothing was changed, because the context {} may protect this cluster. {}",
+                            other.name, readable.error().detail));
+        }
+
+        const std::string other_id = read_cluster_id(file, other).accepted;
         const bool is_same =
             id.empty() || other_id.empty() ? has_common_server(context, other) : id == other_id;
         if (is_same) return protected_cluster_error(context, other);

@@ -442,6 +442,13 @@ base::Result<> ContextStore::save(const api::Context& edited, const api::Context
 base::Result<> ContextStore::remove(const std::string& name) const {
     if (const auto exists = require_context(folder_, name); !exists) return exists;
     const ContextChange change(folder_);
+
+    const fs::path path = context_path(folder_, name);
+    const auto text = read_small_file(path);
+    const base::JsonObject json = base::parse_object(text ? *text : "").value_or(base::JsonObject());
+    if (auto supported = base::check_stored_version(path.string(), json, context_file_version); !supported)
+        return supported;
+
     const auto file = read_context_file(folder_, name);
     // On a full disk, the deletion must work without the announcement.
     const bool has_secrets = file && !file->secrets.id.empty();

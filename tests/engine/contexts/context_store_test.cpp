@@ -243,6 +243,16 @@ private slots:
         VERIFY_FAILS_WITH(store.save(listed, listed), "There is no context");
     }
 
+    void the_file_of_a_newer_build_is_neither_replaced_nor_removed() {
+        const ContextStore store(folder_);
+        fs::create_directories(folder_);
+        std::ofstream(folder_ / "prod.json") << R"({"version": 99})";
+
+        VERIFY_FAILS_WITH(store.save(prod_), "newer Riparium");
+        VERIFY_FAILS_WITH(store.remove("prod"), "newer Riparium");
+        QVERIFY(fs::exists(folder_ / "prod.json"));
+    }
+
     void a_member_of_a_newer_build_survives_an_edit() {
         const ContextStore store(folder_);
         fs::create_directories(folder_);
