@@ -17220,8 +17220,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Schema %1 của nó là %2.</translation>
     </message>
     <message>
-        <source>there are too many parentheses or conditions.</source>
-        <translation>có quá nhiều dấu ngoặc hoặc điều kiện.</translation>
+        <source>a filter can have at most 50 levels, 4,000 parts and 16 regular expressions.</source>
+        <translation>một bộ lọc có tối đa 50 cấp, 4.000 phần và 16 biểu thức chính quy.</translation>
     </message>
     <message>
         <source>invalid number; put text in quotes.</source>

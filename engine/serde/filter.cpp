@@ -396,7 +396,7 @@ std::string phrase(const FilterProblem& problem) {
         case FilterProblem::Why::unexpected:
             return "&& or || is missing";
         case FilterProblem::Why::too_deep:
-            return "there are too many parentheses or conditions";
+            return "a filter can have at most 50 levels, 4,000 parts and 16 regular expressions";
         case FilterProblem::Why::bad_number:
             return "invalid number; put text in quotes";
         case FilterProblem::Why::needs_integer:

@@ -44,7 +44,7 @@ std::optional<std::int32_t> parse_positive_count(std::string_view text, std::int
 bool apply_count_options(const Invocation& call, api::NewTopic& topic) {
     if (const auto text = call.value("--partitions")) {
         const auto count = parse_positive_count(*text, 1'000'000);
-        if (!count) return usage_error("--partitions must be a positive integer."), false;
+        if (!count) return usage_error("--partitions must be a positive integer, at most 1,000,000."), false;
         topic.partitions = *count;
     }
 

@@ -82,7 +82,12 @@ base::Result<std::optional<base::Uuid>> DataDir::cluster_id() const {
         if (at == std::string_view::npos) continue;
 
         const auto id = base::Uuid::parse(text.substr(at + key.size(), 22));
-        if (!id || (found && *found != *id)) {
+        if (!id) {
+            return base::Error(
+                base::ErrorCategory::corruption,
+                fmt::format("{} cannot be parsed. Restore or delete that file.", file.string()));
+        }
+        if (found && *found != *id) {
             return base::Error(
                 ErrorCode::inconsistent_cluster_id,
                 fmt::format("{} belongs to another cluster than the other node folders (different "

@@ -183,7 +183,7 @@ QString problemMessage(const serde::FilterProblem& problem) {
         what = FormatText::tr("&& or || is missing.");
         break;
     case Why::too_deep:
-        what = FormatText::tr("there are too many parentheses or conditions.");
+        what = FormatText::tr("a filter can have at most 50 levels, 4,000 parts and 16 regular expressions.");
         break;
     case Why::bad_number:
         what = FormatText::tr("invalid number; put text in quotes.");

@@ -38,8 +38,8 @@ base::Result<> check_security_enforced(const api::ClusterLayout& layout) {
     std::string message;
     for (const auto& [reason, keys] : keys_by_reason)
         message += fmt::format("{} cannot be enforced. {} ", fmt::join(keys, ", "), reason);
-    message +=
-        "If the data folder has kept such a key, start with an empty or the default value in --config.";
+    message += "If the data folder has kept such a key, give it its default value with --config, or an empty "
+               "one if it has none.";
     return base::Error(base::ErrorCategory::invalid_config, message);
 }
 

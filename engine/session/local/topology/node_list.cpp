@@ -181,7 +181,9 @@ Result<NodeList> load_node_list(platform::Disk& disk, const std::filesystem::pat
             return supported.error();
         return read(root);
     } catch (const std::exception& error) {
-        return lost_node_list_error(data_dir, fmt::format("cannot be read ({})", error.what()));
+        const std::string_view cause = error.what(); // Boost appends its own source location in brackets.
+        return lost_node_list_error(data_dir,
+                                    fmt::format("cannot be read ({})", cause.substr(0, cause.find(" ["))));
     }
 }
 
