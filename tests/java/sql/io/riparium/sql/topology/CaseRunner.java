@@ -44,6 +44,7 @@ import org.apache.kafka.common.utils.Utils;
  * fix STATEMENT;                    the corrected statement, which must itself be valid
  * subject NAME STRUCT<...>          registers a schema
  * sink NAME=VALUE                   configures the topics that later queries write
+ * version N                         plans the later statements as stored ones of this version
  * clock MS                          advances the wall clock
  * columns NAME: ..., topic NAME: ..., queries ...                        the catalog
  * drops, example, rows IN OUT, time STREAM CLOSE, internal, explain      the query that was started last
@@ -88,6 +89,7 @@ final class CaseRunner {
                 sql.subjects.put(subject[0], ((SqlType.Struct) Parser.type(subject[1])).fields());
             }
             case "sink" -> sql.sinkConfig.put(parts[1].split("=")[0], parts[1].split("=")[1]);
+            case "version" -> sql.version = Integer.parseInt(parts[1]);
             case "clock" ->
                 sql.latest.driver.advanceWallClockTime(Duration.ofMillis(Long.parseLong(parts[1])));
             case "example" -> assertContains(sql.latest.diagnostics.drops().toString(), parts[1]);

@@ -1,6 +1,5 @@
 package io.riparium.sql.topology;
 
-import io.riparium.sql.plan.Planner;
 import io.riparium.sql.plan.QueryPlan;
 import io.riparium.sql.plan.Step;
 import java.io.IOException;
@@ -37,7 +36,7 @@ final class QueryDriver implements AutoCloseable, TableReader.StoreProvider {
 
     /** The output is null for a persistent query. */
     QueryDriver(QueryPlan plan, Map<String, String> overrides, Map<String, String> sinkConfig,
-            Consumer<ResultRow> output) {
+            int stateVersion, Consumer<ResultRow> output) {
         this.plan = plan;
         try {
             directory = Files.createTempDirectory("sql-test");
@@ -59,7 +58,7 @@ final class QueryDriver implements AutoCloseable, TableReader.StoreProvider {
         SourceTopics topics = new FakeSourceTopics(1);
         topology = output == null
                 ? QueryTopology.persistent(plan, SqlDriver.SERDES, diagnostics, config, topics,
-                        Planner.VERSION, sinkConfig)
+                        stateVersion, sinkConfig)
                 : QueryTopology.push(plan, SqlDriver.SERDES, diagnostics, config, topics, output);
         driver = new TopologyTestDriver(topology, properties);
     }

@@ -18,7 +18,8 @@ class SemanticsTest {
     @TestFactory
     List<DynamicTest> cases() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
-        for (String file : List.of("statements", "streams", "tables", "windows", "joins", "recipes")) {
+        for (String file : List.of("statements", "streams", "tables", "windows", "joins", "recipes",
+                "version3")) {
             try (InputStream input = getClass().getResourceAsStream(file + ".cases")) {
                 String[] sections = Utils.utf8(input.readAllBytes()).replaceAll("\n +", " ").split("\n== ");
                 for (int i = 1; i < sections.length; i++) {

@@ -53,11 +53,14 @@ public final class SqlDriver implements AutoCloseable, ClusterFacts {
     final Map<String, String> sinkConfig = new HashMap<>();
     Catalog catalog = Catalog.EMPTY;
     QueryDriver latest;
+    /** The plan version of the next statements. */
+    int version = Planner.VERSION;
 
     private final Map<String, Topic> topics = new HashMap<>();
     private final List<ProducerRecord<byte[], byte[]>> log = new ArrayList<>();
     private final Map<String, QueryDriver> queries = new LinkedHashMap<>();
     private final Map<String, String> properties = new HashMap<>();
+    private final Map<String, Integer> stateVersions = new HashMap<>();
     private int sequence;
 
     /** Executes any statement but SELECT. A change of the catalog must be the same when it is replayed. */
@@ -144,7 +147,7 @@ public final class SqlDriver implements AutoCloseable, ClusterFacts {
     }
 
     Planner planner(String sql) {
-        return new Planner(catalog, properties, parse(sql));
+        return new Planner(catalog, properties, parse(sql), version);
     }
 
     private void apply(CatalogChange change) {
@@ -165,7 +168,8 @@ public final class SqlDriver implements AutoCloseable, ClusterFacts {
     }
 
     private void start(String id, QueryPlan plan, Consumer<ResultRow> output) {
-        latest = new QueryDriver(plan, properties, sinkConfig, output);
+        latest = new QueryDriver(plan, properties, sinkConfig,
+                stateVersions.computeIfAbsent(id, first -> version), output);
         queries.put(id, latest);
     }
 

@@ -13,8 +13,7 @@ final class Conditionals {
     private Conditionals() {}
 
     /** NULL is unknown: it gives NULL unless another operand decides the result. */
-    static Compiled junction(Operator operator, List<Operand> operands) {
-        List<Evaluator> conditions = operands.stream().map(Operand::truthValue).toList();
+    static Compiled junction(Operator operator, List<Evaluator> conditions) {
         boolean decisive = operator == Operator.OR;
 
         return new Compiled(Primitive.BOOLEAN, row -> {
@@ -31,8 +30,7 @@ final class Conditionals {
         });
     }
 
-    static Compiled not(Operand operand) {
-        Evaluator condition = operand.truthValue();
+    static Compiled not(Evaluator condition) {
         return new Compiled(Primitive.BOOLEAN,
                 row -> condition.evaluate(row) instanceof Boolean value ? !value : null);
     }

@@ -154,8 +154,8 @@ public final class ExpressionCompiler {
 
     private Compiled operation(Expression expression, Operator operator, List<Operand> operands) {
         return switch (operator) {
-            case AND, OR -> Conditionals.junction(operator, operands);
-            case NOT -> Conditionals.not(operands.get(0));
+            case AND, OR -> Conditionals.junction(operator, operands.stream().map(this::truthValue).toList());
+            case NOT -> Conditionals.not(truthValue(operands.get(0)));
             case SEARCHED_CASE -> Conditionals.searchedCase(operands);
             case SIMPLE_CASE -> Conditionals.simpleCase(operands);
             case IS_NULL -> Predicates.isNull(operands.get(0));
@@ -172,6 +172,11 @@ public final class ExpressionCompiler {
             case MAP ->
                 Containers.map(functionConfig.version3() ? operands : Containers.requireKeys(operands));
         };
+    }
+
+    /** The logic of version 3 has two values. */
+    private Evaluator truthValue(Operand operand) {
+        return functionConfig.version3() ? operand.condition()::test : operand.truthValue();
     }
 
     /** As in ksqlDB, a NULL number is an error in a lambda, and so makes the function's whole result NULL. */

@@ -48,7 +48,8 @@ final class NumericAggregates {
                 return convert.apply(sum);
             } catch (ArithmeticException error) {
                 throw new RefusalException("A SUM overflows its type, " + type
-                        + ". Create the query again, and CAST the argument to BIGINT or a wider DECIMAL.");
+                        + ". Drop the query, and create it again with a CAST of the argument to BIGINT or a "
+                        + "wider DECIMAL.");
             }
         };
     }

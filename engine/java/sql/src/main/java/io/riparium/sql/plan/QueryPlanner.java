@@ -184,8 +184,9 @@ final class QueryPlanner {
         }
 
         KeyWindow window = keyless ? null : input.key().window();
+        boolean version3 = input.scope().functionConfig().version3();
         List<Integer> valueColumns = IntStream.range(0, key.size())
-                .filter(i -> readsValue(key.get(i), input.scope())).boxed().toList();
+                .filter(i -> !version3 && readsValue(key.get(i), input.scope())).boxed().toList();
         Step step = new Step.PartitionBy(input.step(), formulas, valueColumns, input.scope().width(),
                 window != null);
         return new Relation(step, scope, RelationKey.of(key, window, null), false);

@@ -80,7 +80,7 @@ final class BuildContext {
     static byte[] serializeWithin(Row row, int limit) {
         byte[] bytes = InternalSerde.ROW.serializer().serialize(null, row);
         if (bytes != null && bytes.length > limit) {
-            throw new RowTooLargeException(bytes.length, limit, MAX_INTERNAL_SIZE);
+            throw new RowTooLargeException(bytes.length, limit, MAX_INTERNAL_SIZE + " in a new query");
         }
         return bytes;
     }

@@ -144,7 +144,8 @@ public final class QueryDiagnostics {
         if (!skipsUnwritableRows) {
             throw new RefusalException(
                     Examples.shorten(message, MAX_EXAMPLE_LENGTH) + " To skip such rows, set "
-                            + FAIL_ON_PRODUCTION_ERROR + " to false.");
+                            + FAIL_ON_PRODUCTION_ERROR
+                            + " to false. A persistent query takes it with CREATE OR REPLACE.");
         }
     }
 

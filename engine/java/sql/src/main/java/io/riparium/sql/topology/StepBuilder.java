@@ -98,7 +98,7 @@ final class StepBuilder {
         if (copiesHeaders && !context.diagnostics.skipsUnwritableRows) {
             rows.refuse(null,
                     "The headers take " + size + " bytes, and a join or a table passes on only " + limit
-                            + ". Increase max.request.size and topic.max.message.bytes.");
+                            + ". Increase max.request.size and topic.max.message.bytes in a new query.");
         }
         return record.withHeaders(new RecordHeaders());
     }
