@@ -54,6 +54,16 @@ class SqlPartitionersTest(unittest.TestCase):
         rows = [[key if column is None else column for column in columns] for key in KEYS]
         eventually(lambda: sorted(self.sql.rows(query), key=str), rows)
 
+    def store_version_3(self, kind, name, select, declared):
+        """Stores a query that writes the topic of o. Each declared source took one command."""
+        command = {
+            'ripariumPlanVersion': 3,
+            'validatedAt': len(declared),
+            'statement': f"CREATE {kind} {name} WITH (KAFKA_TOPIC='{self.topic('o')}') AS {select};",
+            'facts': {f'topic:{self.topic(source)}': '3,1,null' for source in declared},
+        }
+        self.send(f'_confluent-ksql-{self.service}_command_topic', [('create', json.dumps(command))])
+
     def await_refusal(self, text):
         eventually(lambda: any(text in query.get('error', '') for query in self.sql.queries().values()), True)
 
@@ -137,17 +147,32 @@ class SqlPartitionersTest(unittest.TestCase):
         self.derive('STREAM', 'o', 'SELECT s.k, copy.v FROM s JOIN copy ON s.k = copy.k')
         self.expect('SELECT * FROM o;', None, 'new')
 
+    def test_json_keys_match_however_their_producers_spell_them(self):
+        compact, python = '{"id":%d,"name":"%s"}', '{"name": "%s", "id": %d}'
+        for kind, name, key in ('TABLE', 't', 'PRIMARY KEY'), ('STREAM', 's', 'KEY'):
+            self.sql.execute(
+                f'CREATE {kind} {name} (k STRUCT<id INT, name STRING> {key}, v STRING) WITH (PARTITIONS=3, '
+                f"KAFKA_TOPIC='{self.topic(name)}', KEY_FORMAT='JSON', VALUE_FORMAT='DELIMITED');"
+            )
+        compact_rows = [(compact % (n, key), key) for n, key in enumerate(KEYS)]
+        self.send(self.topic('t'), compact_rows)
+        self.send(self.topic('s'), compact_rows[:10])
+        self.send(self.topic('s'), [(python % (key, n), key) for n, key in enumerate(KEYS)][10:], LIBRDKAFKA)
+
+        self.derive('STREAM', 'o', 'SELECT s.k, s.v, t.v FROM s LEFT JOIN t ON s.k = t.k')
+        self.expect('SELECT s_v, t_v FROM o;', None, None)
+
+    def test_an_emptied_source_does_not_stop_a_stored_join(self):
+        for name in 's', 't', 'o':
+            self.declare('TABLE' if name == 't' else 'STREAM', name)
+        self.store_version_3('STREAM', 'joined', 'SELECT s.k, s.v FROM s LEFT JOIN t ON s.k = t.k', 'sto')
+        self.produce('s', JAVA, partition=1)
+        self.expect('SELECT * FROM joined;', None, None)
+
     def test_a_stored_query_of_version_3_stops_at_a_second_partitioner(self):
         self.declare('STREAM', 's')
         self.declare('TABLE', 'o')
-        command = {
-            'ripariumPlanVersion': 3,
-            'validatedAt': 2,
-            'statement': f"CREATE TABLE counts WITH (KAFKA_TOPIC='{self.topic('o')}') AS "
-            'SELECT k, COUNT(*) FROM s GROUP BY k;',
-            'facts': {f'topic:{self.topic(name)}': '3,1,null' for name in 'so'},
-        }
-        self.send(f'_confluent-ksql-{self.service}_command_topic', [('create', json.dumps(command))])
+        self.store_version_3('TABLE', 'counts', 'SELECT k, COUNT(*) FROM s GROUP BY k', 'so')
         self.produce('s', LIBRDKAFKA)
         self.expect('SELECT * FROM counts;', None, 1)
 

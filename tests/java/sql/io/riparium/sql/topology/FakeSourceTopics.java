@@ -15,6 +15,7 @@ final class FakeSourceTopics implements SourceTopics {
 
     private final List<Set<Partitioner>> findings = new ArrayList<>();
     private final int partitions;
+    private byte[] exampleKey;
     private long polls;
 
     FakeSourceTopics(int partitions) {
@@ -47,5 +48,15 @@ final class FakeSourceTopics implements SourceTopics {
     @Override
     public void addFinding(String topic, Set<Partitioner> candidates) {
         findings.add(candidates);
+    }
+
+    @Override
+    public byte[] exampleKey(String topic) {
+        return exampleKey;
+    }
+
+    @Override
+    public void addExampleKey(String topic, byte[] key) {
+        exampleKey = exampleKey == null ? key : exampleKey;
     }
 }

@@ -2,6 +2,7 @@ package io.riparium.sql.topology;
 
 import io.riparium.sql.catalog.KeyWindow;
 import io.riparium.sql.catalog.Source;
+import io.riparium.sql.format.Format;
 import io.riparium.sql.format.FormatSpec;
 import io.riparium.sql.format.InternalSerde;
 import io.riparium.sql.plan.Planner;
@@ -11,6 +12,7 @@ import io.riparium.sql.syntax.Query.JoinType;
 import io.riparium.sql.syntax.SqlFormatter;
 import io.riparium.sql.types.RefusalException;
 import io.riparium.sql.types.Row;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -45,6 +47,7 @@ final class Placement {
     private final SourceTopics topics;
     private final boolean version3;
     private final Map<String, SourcePartitioner> partitioners = new HashMap<>();
+    private volatile int agreeingKeys;
 
     Placement(BuildContext context, QueryPlan plan, SourceTopics topics, int stateVersion) {
         this.context = context;
@@ -133,8 +136,9 @@ final class Placement {
             Route route) {
         if (version3) {
             return requireAtHome(rows, name, like, route, this::trustsCustomPartitioner,
-                    "The producers of its sources use different partitioners, so its results are incomplete. "
-                            + "Drop the query and create it again, which repartitions the rows.");
+                    "The producers of its sources use different partitioners or spellings of keys, so its "
+                            + "results are incomplete. Drop the query and create it again, which "
+                            + "repartitions the rows.");
         }
         if (partitions(like) == 1) {
             return rows;
@@ -178,7 +182,19 @@ final class Placement {
     /** A query that computes no partitions is right if all producers share a custom partitioner. */
     private boolean trustsCustomPartitioner() {
         return plan.root().chain().stream().noneMatch(Placement::computesPartitions)
-                && partitioners.values().stream().allMatch(SourcePartitioner::isCustom);
+                && partitioners.values().stream().allMatch(SourcePartitioner::mayBeCustom) && samplesAgree();
+    }
+
+    /** Any row may ask, so samples are compared again only when they have grown. */
+    private boolean samplesAgree() {
+        Collection<SourcePartitioner> all = partitioners.values();
+        int keys = all.stream().mapToInt(SourcePartitioner::sampledKeys).sum();
+        if (keys != agreeingKeys && !all.stream().allMatch(one -> all.stream().allMatch(one::agreesWith))) {
+            return false;
+        }
+
+        agreeingKeys = keys;
+        return true;
     }
 
     private static boolean computesPartitions(Step step) {
@@ -191,7 +207,7 @@ final class Placement {
         if (usesRegistry(source) && plan.sources().size() == 1) {
             // The schema ID in the keys may change, and no row needs to stay where it is.
             return new SourcePartitioner(source, new KeyCodec(InternalSerde.ROW, window), null, topics,
-                    EnumSet.of(Partitioner.MURMUR2));
+                    EnumSet.of(Partitioner.MURMUR2), false);
         }
 
         FormatSpec format = source.encoding().key();
@@ -204,7 +220,8 @@ final class Placement {
         boolean hasHashedState = version3 && plan.root().chain().stream().anyMatch(
                 step -> computesPartitions(step) && ((Step.Join) step).kind() != Step.JoinKind.STREAM_TABLE);
         return new SourcePartitioner(source, codec.apply(format), bySchemaId, topics,
-                hasHashedState ? EnumSet.of(Partitioner.MURMUR2) : EnumSet.allOf(Partitioner.class));
+                hasHashedState ? EnumSet.of(Partitioner.MURMUR2) : EnumSet.allOf(Partitioner.class),
+                !version3 && window == null && format.format() == Format.JSON);
     }
 
     private int partitions(Source source) {
@@ -217,8 +234,9 @@ final class Placement {
 
     private static String cannotLookUp(Source table) {
         return "The keys of " + table.name()
-                + " were not all written with one known partitioner, so the join would "
-                + "miss rows. Join a copy: CREATE TABLE " + SqlFormatter.name(table.name() + "_COPY")
+                + " were not all written with one known partitioner and in one spelling, "
+                + "so the join would miss rows. Join a copy: CREATE TABLE "
+                + SqlFormatter.name(table.name() + "_COPY")
                 + " AS SELECT * FROM " + SqlFormatter.name(table.name()) + ";";
     }
 }

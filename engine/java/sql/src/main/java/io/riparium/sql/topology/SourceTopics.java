@@ -21,4 +21,10 @@ public interface SourceTopics {
 
     /** Records, for the life of the query, that the topic is written with one of these partitioners. */
     void addFinding(String topic, Set<Partitioner> candidates);
+
+    /** Returns the first key that any server of the query passed to addExampleKey, or null. */
+    byte[] exampleKey(String topic);
+
+    /** Records a key of the topic for the life of the query. */
+    void addExampleKey(String topic, byte[] key);
 }

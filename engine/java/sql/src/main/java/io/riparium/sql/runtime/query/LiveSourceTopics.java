@@ -8,6 +8,7 @@ import io.riparium.sql.runtime.common.Threads;
 import io.riparium.sql.topology.Partitioner;
 import io.riparium.sql.topology.SourceTopics;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -90,16 +92,35 @@ final class LiveSourceTopics implements SourceTopics {
 
     @Override
     public List<Set<Partitioner>> findings(String topic) {
-        return (log == null ? findingsInMemory : readLog()).stream()
-                .filter(finding -> topic.equals(finding.path("topic").asText()))
-                .map(finding -> finding.path("partitioners").valueStream()
+        return read(topic, "partitioners")
+                .map(names -> names.valueStream()
                         .map(name -> Partitioner.valueOf(name.asText())).collect(Collectors.toSet()))
                 .toList();
     }
 
     @Override
     public void addFinding(String topic, Set<Partitioner> candidates) {
-        JsonNode finding = Json.object().put("topic", topic).set("partitioners", Json.tree(candidates));
+        append(Json.object().put("topic", topic).set("partitioners", Json.tree(candidates)));
+    }
+
+    @Override
+    public byte[] exampleKey(String topic) {
+        return read(topic, "exampleKey").findFirst().map(key -> Base64.getDecoder().decode(key.asText()))
+                .orElse(null);
+    }
+
+    @Override
+    public void addExampleKey(String topic, byte[] key) {
+        append(Json.object().put("topic", topic).put("exampleKey", Base64.getEncoder().encodeToString(key)));
+    }
+
+    private Stream<JsonNode> read(String topic, String member) {
+        return (log == null ? findingsInMemory : readLog()).stream()
+                .filter(finding -> topic.equals(finding.path("topic").asText()) && finding.has(member))
+                .map(finding -> finding.get(member));
+    }
+
+    private void append(JsonNode finding) {
         if (log == null) {
             findingsInMemory.add(finding);
             return;
