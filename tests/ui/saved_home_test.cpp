@@ -34,7 +34,7 @@ private slots:
 
     void tabs_drafts_dashboards_and_settings_are_restored_data() {
         QTest::addColumn<QString>("archive");
-        const QDir folder(QFINDTESTDATA("../data/saved_homes"));
+        const QDir folder(QStringLiteral(RIPARIUM_TEST_DATA "/saved_homes"));
         for (const QString& name : folder.entryList({u"*.tar.xz"_s}))
             QTest::newRow(qPrintable(name)) << folder.filePath(name);
     }

@@ -167,7 +167,7 @@ private slots:
         for (const auto& [content, cause] :
              {std::pair{"[1, 2", "not a JSON object"},
               {R"({"version": 7})", "a newer Riparium"},
-              {R"({"version": 5})", "an earlier build"},
+              {"{}", "version is missing"},
               {R"({"version": 6, "clusters": {"a": 5}})", "clusters.a must be an object"}}) {
             std::ofstream(folder / "account.json") << content;
             const auto store = gateway::load_account_store(folder);

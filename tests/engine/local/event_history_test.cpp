@@ -30,7 +30,7 @@ api::Event topic_deleted(std::string name, std::int64_t time_ms = history_now) {
 }
 
 std::string saved_home_file(const QString& name) {
-    QFile file(QFINDTESTDATA("../../data/saved_homes/" + name));
+    QFile file(RIPARIUM_TEST_DATA "/saved_homes/" + name);
     return file.open(QIODevice::ReadOnly) ? file.readAll().toStdString() : "missing";
 }
 
@@ -126,6 +126,7 @@ private slots:
     void a_changed_byte_of_the_first_format_is_reported() {
         const HistoryFolder folder;
         const std::string bytes = saved_home_file("every_event.bin");
+        QCOMPARE_GT(bytes.size(), 1000U);
         for (std::size_t at = 0; at < bytes.size(); at += 7) {
             std::string flipped = bytes;
             flipped[at] = static_cast<char>(~flipped[at]);

@@ -93,6 +93,9 @@ void AccountStore::fields(base::JsonFields& f) {
 }
 
 base::Result<AccountStore> read_store(base::JsonObject document) {
+    if (!document.contains("version"))
+        return base::Error(base::ErrorCategory::invalid_argument, "The member version is missing.");
+
     const base::Json json(std::move(document));
     AccountStore store;
     if (const auto read = base::read_json(json, store, {}); !read) return read.error();
