@@ -44,7 +44,9 @@ MaybeSecrets secrets_of(const Invocation& call) {
 
     local::Secrets secrets(*data_dir, clock);
     if (secrets.exists()) return secrets; // Even if the CA cannot sign.
-    if (call.command_name == "certificate import" && !call.has("--broker")) return secrets;
+    const bool replaces_ca =
+        call.command_name == "certificate import" || call.command_name == "certificate reset";
+    if (replaces_ca && !call.has("--broker")) return secrets;
     if (auto ready = secrets.prepare(); !ready) return report_failure(ready.error().detail);
     return secrets;
 }

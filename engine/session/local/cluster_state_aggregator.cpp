@@ -62,6 +62,8 @@ void ClusterStateAggregator::set_azs(const std::vector<api::AzRow>& azs) {
 }
 
 void ClusterStateAggregator::mark_all_offline() {
+    restore_loss_state(loss_state()); // It outlives the topics, so that it can be saved after the stop.
+
     const std::lock_guard lock(mutex_);
     events_.on_cluster_stopped();
 
@@ -105,7 +107,6 @@ void ClusterStateAggregator::mark_all_offline() {
     topics_.clear();
 
     for (const auto& [id, row] : std::exchange(groups_, {})) feed_.remove(api::GroupKey{id});
-    previous_run_.clear();
 }
 
 void ClusterStateAggregator::add(const api::BrokerRow& broker) {
@@ -346,6 +347,7 @@ void ClusterStateAggregator::dismiss_losses() {
 
 void ClusterStateAggregator::restore_loss_state(const std::vector<PartitionLossState>& left) {
     const std::lock_guard lock(mutex_);
+    previous_run_.clear();
     for (const PartitionLossState& entry : left) previous_run_[{entry.topic, entry.partition}] = entry;
 }
 

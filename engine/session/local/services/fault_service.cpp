@@ -71,8 +71,10 @@ void FaultService::tick() {
     cluster_.waits.notify();
 }
 
-void FaultService::on_stopping() {
-    // The next start compares the logs with these committed offsets.
+void FaultService::on_stopped() {
+    nodes_.reset();
+
+    // The leaders have reported their final committed offsets. The next start compares the logs with them.
     store_losses();
     stores_losses_ = false;
 }

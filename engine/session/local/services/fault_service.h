@@ -18,9 +18,8 @@ public:
     void on_opened() override;
     void start() override;
     void tick() override;
-    void on_stopping() override;
     void stop() override;
-    void on_stopped() override { nodes_.reset(); }
+    void on_stopped() override;
 
     /// Stops and starts single nodes. Null unless start() was called and the nodes still exist.
     NodeCommands* nodes() { return nodes_ ? &*nodes_ : nullptr; }
