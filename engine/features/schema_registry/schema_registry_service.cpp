@@ -3,6 +3,7 @@
 #include "api/rows/schema_registry_row.h"
 #include "base/log.h"
 #include "features/schema_registry/client/confluent_client.h"
+#include "io/net/peer_user.h"
 #include "io/net/tls/secure_random.h"
 
 #include <algorithm>
@@ -70,7 +71,7 @@ void SchemaRegistryService::start() {
     choice_for_next_start_.reset();
     if (!cluster_.layout.features.is_enabled(api::schema_registry_setting)) return client_.disconnect();
     server_ =
-        std::make_unique<Server>(log_connection(), [this] { cluster_.control.post([this] { publish(); }); });
+        std::make_shared<Server>(log_connection(), [this] { cluster_.control.post([this] { publish(); }); });
     client_.connect(std::make_shared<ConfluentClient>(http::ClientRequest(),
                                                       std::bind_front(&Server::call, server_.get())));
     open_listeners();
@@ -114,7 +115,7 @@ LogConnection SchemaRegistryService::log_connection() const {
 }
 
 base::Result<> SchemaRegistryService::configure_access(const std::string& host) {
-    access_ = {.network_rules = cluster_.network_rules};
+    access_ = {.network_rules = cluster_.network_rules, .check_right = right_check()};
     if (!cluster_.options.published.empty()) access_.container = cluster_.options.published.front().container;
 
     if (plan_.plaintext) return {};
@@ -170,6 +171,51 @@ security::ScramCredentials SchemaRegistryService::credentials_of(const std::stri
     if (const std::lock_guard lock(helpers_mutex_); helpers_.contains(user))
         return helpers_.at(user).credentials;
     return cluster_.state.scram_credentials(user);
+}
+
+/// Connect and SQL act for the owner, as they do on the brokers.
+bool SchemaRegistryService::is_helper(const std::string& principal, const ClientConnection& client) {
+    const std::string user = principal.substr(principal.find(':') + 1);
+    if (const std::lock_guard lock(helpers_mutex_); !client.has_certificate && helpers_.contains(user))
+        return true;
+
+    const net::PeerKind peer = net::identify_peer(client.local, client.remote);
+    return peer == net::PeerKind::connect_worker || peer == net::PeerKind::sql_server;
+}
+
+RightCheck SchemaRegistryService::right_check() {
+    return
+        [this, server = std::weak_ptr(server_)](const api::AccessQuery& right, const ClientConnection& client,
+                                                std::function<void(base::Result<bool>)> done) {
+            // It runs on the control thread, which also destroys the server.
+            const auto conclude = [=, this, done = std::move(done)](const base::Result<bool>& allowed) {
+                if (server.expired()) return;
+
+                // The search for a helper's process is slow, so it comes last.
+                if ((allowed && *allowed) || is_helper(right.principal, client)) return done(true);
+                done(allowed);
+            };
+            cluster_.control.post([this, right, conclude] { check_right(right, conclude); });
+        };
+}
+
+void SchemaRegistryService::check_right(const api::AccessQuery& right,
+                                        const std::function<void(base::Result<bool>)>& done) {
+    const auto summary = cluster_.state.authorization();
+    if (summary && !summary->has_users_or_acls && cluster_.row.security.open_without_acl) return done(true);
+
+    // Beside an anonymous listener, the registry has no login by which to recognize the other producers.
+    if (right.operation == api::Operation::write && plan_.allows_unauthenticated() && plan_.authenticates())
+        return done(true);
+
+    const auto on_response = [done](const api::ResponseBody& body) {
+        if (const auto* failed = body.get_if<api::Failed>()) return done(base::Error(*failed));
+
+        const auto* response = body.get_if<api::AccessResponse>();
+        done(response && response->verdicts.at(0).allowed);
+    };
+    cluster_.commands.dispatch(cluster_.responder.request_with_callback(on_response),
+                               api::CheckAccess{{right}});
 }
 
 void SchemaRegistryService::open_listeners() {

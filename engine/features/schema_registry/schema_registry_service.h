@@ -43,6 +43,10 @@ private:
 
     /// Any thread.
     security::ScramCredentials credentials_of(const std::string& user);
+    bool is_helper(const std::string& principal, const ClientConnection& client);
+    /// Asks the brokers' ACLs, unless the answer does not depend on them.
+    void check_right(const api::AccessQuery& right, const std::function<void(base::Result<bool>)>& done);
+    RightCheck right_check();
     base::Result<> enable(bool enabled);
     LogConnection log_connection() const;
     base::Result<> configure_access(const std::string& host);
@@ -69,7 +73,7 @@ private:
     std::map<std::string, HelperLogin> helpers_; ///< By user name. The server's thread reads it.
     int localhost_attempts_ = 0;
     std::pair<base::TopicId, std::int64_t> seen_log_end_;
-    std::unique_ptr<Server> server_;
+    std::shared_ptr<Server> server_; ///< The only owner.
 };
 
 } // namespace schema_registry

@@ -116,6 +116,10 @@ api::AccessVerdict decide(const security::Authorizer& authorizer, const api::Acc
     caller.host = query.host;
     const auto operation = static_cast<wire::AclOperation>(query.operation);
     const auto resource = static_cast<wire::ResourceType>(query.resource.kind);
+
+    // The empty prefix asks whether any resource of this kind is allowed.
+    if (query.resource.pattern == api::PatternKind::prefixed && query.resource.name.empty())
+        return {.allowed = authorizer.allows_any_resource(caller, operation, resource)};
     return to_api_verdict(authorizer.decide(caller, operation, resource, query.resource.name));
 }
 

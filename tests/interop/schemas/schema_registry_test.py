@@ -12,7 +12,7 @@ import threading
 import unittest
 
 from harness.registry_client import Registry
-from harness.server import CTL, Folder, Server, run_cli
+from harness.server import CTL, Folder, Server, as_helper, run_cli
 from harness.waiting import until
 
 
@@ -143,6 +143,59 @@ class SchemaRegistry(unittest.TestCase):
         self.ctl('user delete alice --yes')
         self.assertEqual(alice.send('GET', '/subjects')['error_code'], 401)
 
+    def allow(self, user, operation, resource):
+        self.ctl(f'acl allow --principal User:{user} --operation {operation} {resource}')
+
+    def test_a_change_needs_the_acl_of_its_topic_or_of_the_cluster(self):
+        closed = '--listeners', 'scram', '--config', 'allow.everyone.if.no.acl.found=false'
+        server = self.serve('--preset', 'single', '--schema-registry', *closed)
+        tls = ssl.create_default_context(cafile=server.ready['ca'])
+        writer, reader, admin = (
+            Registry(server, tls, f'{name}:' + self.ctl(f'user create {name}'))
+            for name in ('writer', 'reader', 'admin')
+        )
+        self.allow('writer', 'write', '--topic orders')
+        self.allow('reader', 'read', '--topic orders')
+        self.allow('admin', 'all', '--topic orders')
+        self.allow('admin', 'alter', '--cluster')
+
+        for subject in 'orders-value', 'orders-key', 'shop.Order', 'shop%2Fmoney.proto':
+            self.assertEqual(reader.register('A', subject)['error_code'], 40301, subject)
+            self.assertEqual(writer.register('A', subject)['id'], 1, subject)
+            self.assertEqual(reader.register('A', subject)['id'], 1, 'It changes nothing.')
+        self.assertIn('on the topic payments', writer.register('A', 'payments-value')['message'])
+        self.assertEqual(reader.send('GET', '/subjects/orders-value/versions'), [1])
+
+        for change in (
+            ('PUT', '/config/orders-value', {'compatibility': 'NONE'}),
+            ('DELETE', '/config/orders-value'),
+            ('PUT', '/config', {'compatibility': 'NONE'}),
+            ('DELETE', '/subjects/orders-key/versions/1'),
+            ('DELETE', '/subjects/orders-value'),
+            ('DELETE', '/subjects/orders-value?permanent=true'),
+            ('DELETE', '/subjects/shop.Order'),
+            ('PUT', '/mode/orders-value', {'mode': 'IMPORT'}),
+        ):
+            self.assertEqual(writer.send(*change)['error_code'], 40301, change)
+            self.assertNotIn('error_code', str(admin.send(*change)), change)
+
+        self.ctl('acl delete --principal User:writer --yes')
+        self.assertEqual(writer.register('B', 'shop.Other')['error_code'], 40301)
+
+    def test_without_a_login_the_acls_of_the_anonymous_user_apply(self):
+        server = self.serve('--preset', 'single', '--schema-registry', '--inter-broker', 'tls')
+        self.allow('writer', 'all', '--topic orders')
+        self.assertEqual(Registry(server).register('A', 'open-value')['id'], 1)
+        self.assertEqual(Registry(server).register('A', 'orders-value')['error_code'], 40301)
+
+        with as_helper('sql'):
+            self.assertEqual(Registry(server).register('A', 'orders-key')['id'], 1)
+
+        # A producer with a SCRAM login has none for this registry.
+        self.ctl('cluster listeners plaintext,scram')
+        self.assertEqual(Registry(server).register('A', 'orders-value')['id'], 1)
+        self.assertEqual(Registry(server).send('DELETE', '/subjects/orders-value')['error_code'], 40301)
+
     def test_switching_to_mutual_tls_requires_a_client_certificate(self):
         server = self.serve('--preset', 'single', '--schema-registry')
         self.ctl('cluster listeners mtls')
@@ -155,6 +208,11 @@ class SchemaRegistry(unittest.TestCase):
             )
         tls.load_cert_chain(files / 'app.pem')
         self.assertEqual(Registry(server, tls).register('A')['id'], 1)
+
+        self.allow('CN=app', 'write', '--topic orders')
+        self.allow('CN=other', 'write', '--topic payments')
+        self.assertEqual(Registry(server, tls).register('A', 'orders-value')['id'], 1)
+        self.assertEqual(Registry(server, tls).register('A', 'payments-value')['error_code'], 40301)
 
     def test_an_old_avro_schema_with_an_invalid_default_can_be_migrated_and_used(self):
         def note(*more):

@@ -34,11 +34,11 @@ Authenticator::Authenticator(net::Loop& loop) : loop_(loop), proof_key_(net::sec
 void Authenticator::check(const http::Request& request, const UserLookup& users, Callback done) {
     constexpr std::string_view scheme = "basic ";
     const std::string_view header = http::header_value(request.headers, "authorization");
-    if (base::lower_case(header.substr(0, scheme.size())) != scheme) return done(Outcome::rejected);
+    if (base::lower_case(header.substr(0, scheme.size())) != scheme) return done(Outcome::rejected, {});
     const auto decoded = base::from_base64(base::trimmed(header.substr(scheme.size())));
     const std::string user_info(decoded ? base::as_text(*decoded) : "");
     const std::size_t colon = user_info.find(':');
-    if (colon == std::string::npos) return done(Outcome::rejected);
+    if (colon == std::string::npos) return done(Outcome::rejected, {});
 
     Attempt attempt{request.remote, user_info.substr(0, colon), user_info.substr(colon + 1)};
     attempt.credentials = users(attempt.user);
@@ -49,9 +49,9 @@ void Authenticator::check(const http::Request& request, const UserLookup& users,
     }
     if (const auto known = accepted_proofs_.find(attempt.remote);
         known != accepted_proofs_.end() && crypto::constant_time_equal(known->second, attempt.proof))
-        return done(Outcome::accepted);
+        return done(Outcome::accepted, attempt.user);
     accepted_proofs_.erase(attempt.remote);
-    if (pending_ == max_pending_logins) return done(Outcome::overloaded);
+    if (pending_ == max_pending_logins) return done(Outcome::overloaded, {});
     ++pending_;
     hasher_.post([this, attempt = std::move(attempt), done = std::move(done)] {
         const bool valid = matches_password(attempt.credentials, attempt.password);
@@ -66,10 +66,11 @@ void Authenticator::on_verified(const Attempt& attempt, bool valid, const Callba
         if (accepted_proofs_.size() >= max_remembered_connections) accepted_proofs_.clear();
         failures_.forget(attempt.remote.host, attempt.user);
         accepted_proofs_[attempt.remote] = attempt.proof;
-        return done(Outcome::accepted);
+        return done(Outcome::accepted, attempt.user);
     }
 
-    if (delayed_ == max_pending_logins) return done(Outcome::rejected); // Each delay holds a request body.
+    if (delayed_ == max_pending_logins)
+        return done(Outcome::rejected, {}); // Each delay holds a request body.
 
     ++delayed_;
     const auto delay = std::make_shared<boost::asio::steady_timer>(
@@ -77,7 +78,7 @@ void Authenticator::on_verified(const Attempt& attempt, bool valid, const Callba
         failures_.wait(attempt.remote.host, attempt.user, first_failure_delay, loop_.turn_time()));
     delay->async_wait([this, delay, done](boost::system::error_code) {
         --delayed_;
-        done(Outcome::rejected);
+        done(Outcome::rejected, {});
     });
 }
 

@@ -17,7 +17,8 @@ using UserLookup = std::function<security::ScramCredentials(const std::string& u
 class Authenticator {
 public:
     enum class Outcome { accepted, rejected, overloaded };
-    using Callback = std::function<void(Outcome)>;
+    /// `user` is empty unless the login is accepted.
+    using Callback = std::function<void(Outcome, const std::string& user)>;
 
     explicit Authenticator(net::Loop& loop);
 

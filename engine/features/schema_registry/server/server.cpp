@@ -94,26 +94,64 @@ void Server::handle(const AccessConfig& access, Operation operation, http::Reque
 
     if (access.network_rules && access.network_rules->defers_clients)
         return respond(error_response(ErrorCode::overloaded, "The cluster is starting. Try again."));
-    if (!access.users || !request.client_principal.empty())
-        return submit(operation, std::move(request), std::move(respond));
+    if (!access.users || !request.client_principal.empty()) {
+        base::Principal principal;
+        if (!request.client_principal.empty()) principal.name = request.client_principal;
+        return submit(access.check_right, principal, operation, std::move(request), std::move(respond));
+    }
 
     if (!authenticator_) authenticator_.emplace(loop_);
     const auto held = std::make_shared<http::Request>(std::move(request));
-    authenticator_->check(*held, access.users,
-                          [this, operation, held, respond](Authenticator::Outcome outcome) {
-                              if (outcome != Authenticator::Outcome::accepted)
-                                  return respond(login_failure(outcome));
-                              submit(operation, std::move(*held), respond);
-                          });
+    const auto on_login = [this, check_right = access.check_right, operation, held,
+                           respond](Authenticator::Outcome outcome, const std::string& user) {
+        if (outcome != Authenticator::Outcome::accepted) return respond(login_failure(outcome));
+        submit(check_right, {.name = user}, operation, std::move(*held), respond);
+    };
+    authenticator_->check(*held, access.users, on_login);
 }
 
-void Server::submit(Operation operation, http::Request request, http::Responder respond) {
-    store_.submit(
-        operation, std::move(request),
+/// Only a change needs a right. Thus a serializer gets the ID of a known schema while the brokers are down.
+void Server::submit(const RightCheck& check_right, const base::Principal& principal, Operation operation,
+                    http::Request request, http::Responder respond) {
+    const http::Responder respond_on_loop =
         [this, respond = std::move(respond)](std::optional<http::Response> response) {
             if (loop_.on_loop()) return respond(std::move(response));
             loop_.post([respond, response = std::move(response)]() mutable { respond(std::move(response)); });
-        });
+        };
+
+    const auto on_change = [=, this](http::Request change) {
+        authorize(check_right, principal, {operation, std::move(change), respond_on_loop});
+    };
+    store_.submit_unless_change(operation, std::move(request), respond_on_loop, on_change);
+}
+
+void Server::authorize(const RightCheck& check_right, const base::Principal& principal,
+                       PendingChange change) {
+    const http::Request& request = change.request;
+    const ClientConnection client{request.local, request.remote, !request.client_principal.empty()};
+    api::AccessQuery right = required_right(request);
+    right.principal = principal.text();
+
+    std::unique_lock lock(changes_mutex_);
+    const std::uint64_t id = ++last_change_id_;
+    changes_.emplace(id, std::move(change));
+    lock.unlock();
+
+    check_right(right, client, std::bind_front(&Server::on_verdict, this, id, right));
+}
+
+void Server::on_verdict(std::uint64_t id, const api::AccessQuery& right, const base::Result<bool>& allowed) {
+    std::unique_lock lock(changes_mutex_);
+    PendingChange change = std::move(changes_.extract(id).mapped());
+    lock.unlock();
+
+    if (!allowed) {
+        return change.respond(error_response(
+            ErrorCode::store_failed,
+            "Nothing was changed, because the cluster's ACLs cannot be read: " + allowed.error().detail));
+    }
+    if (!*allowed) return change.respond(error_response(ErrorCode::denied, denial_message(right)));
+    store_.submit(change.operation, std::move(change.request), std::move(change.respond));
 }
 
 base::Result<http::ClientResponse> Server::call(const http::ClientRequest& request,

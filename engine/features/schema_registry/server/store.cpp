@@ -56,7 +56,8 @@ StoreStatus Store::status() const {
 
 // ---- Requests
 
-void Store::submit(Operation operation, http::Request request, http::Responder respond) {
+void Store::submit_unless_change(Operation operation, http::Request request, http::Responder respond,
+                                 std::function<void(http::Request)> on_change) {
     if (std::unique_lock lock(mutex_); loaded_ && is_simple_lookup(request)) {
         Reply reply = execute(operation, request, state_, registrar_);
         lock.unlock();
@@ -66,6 +67,7 @@ void Store::submit(Operation operation, http::Request request, http::Responder r
     const auto pending =
         std::make_shared<PendingRequest>(PendingRequest{operation, std::move(request), std::move(respond),
                                                         std::chrono::steady_clock::now() + request_timeout});
+    pending->on_change = std::move(on_change);
     if (++pending_count_ > max_pending_requests) {
         return finish(*pending, error_response(ErrorCode::overloaded,
                                                "Too many requests are waiting. Try again later."));
@@ -89,7 +91,13 @@ void Store::evaluate(PendingRequest& pending) {
     if (std::exchange(pending.revision, status_.revision) == status_.revision) return;
     evaluation_deadline_ = std::min(pending.deadline, std::chrono::steady_clock::now() + evaluation_timeout);
     pending.reply = execute(pending.operation, pending.request, state_, registrar_);
-    if (pending.reply.records.empty()) finish(pending, std::move(pending.reply.response));
+    if (pending.reply.records.empty()) return finish(pending, std::move(pending.reply.response));
+    if (!pending.on_change) return;
+
+    --pending_count_;
+    pending.respond = {};
+    pending.reply = {};
+    pending.on_change(std::move(pending.request));
 }
 
 void Store::finish(PendingRequest& pending, http::Response response) {

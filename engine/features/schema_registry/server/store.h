@@ -27,7 +27,13 @@ public:
     ~Store();
 
     /// Calls `respond` once: before it returns, or later on `registry-store`.
-    void submit(Operation operation, http::Request request, http::Responder respond);
+    void submit(Operation operation, http::Request request, http::Responder respond) {
+        submit_unless_change(operation, std::move(request), std::move(respond), {});
+    }
+    /// Like submit(). But if `on_change` is set and the request would change anything, it writes nothing and
+    /// calls `on_change` on `registry-store` instead of `respond`.
+    void submit_unless_change(Operation operation, http::Request request, http::Responder respond,
+                              std::function<void(http::Request)> on_change);
     void reconnect(LogConnection connection);
     /// Reads the records that others have written to the topic.
     void refresh();
@@ -41,6 +47,7 @@ private:
         base::Instant deadline;
         Reply reply;
         std::int64_t revision = -1; ///< Of the state from which `reply` was computed.
+        std::function<void(http::Request)> on_change{};
     };
     using PendingPtr = std::shared_ptr<PendingRequest>;
 

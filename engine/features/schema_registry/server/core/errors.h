@@ -13,6 +13,7 @@ enum class ErrorCode {
     forbidden = 403,
     unknown_path = 404,
     overloaded = 503,
+    denied = 40301,
     subject_not_found = 40401,
     version_not_found = 40402,
     schema_not_found = 40403,
