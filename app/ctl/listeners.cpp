@@ -1,5 +1,7 @@
 #include "app/ctl/listeners.h"
 
+#include "session/local/topology/document.h"
+#include "session/local/topology/layout_merge.h"
 #include "session/local/topology/node_plan.h"
 
 #include <algorithm>
@@ -48,7 +50,27 @@ base::Result<api::ListenerPlan> parse_listener_names(std::string_view text) {
     return plan;
 }
 
+bool file_names_plaintext(const Invocation& call) {
+    if (call.arguments.empty()) return false;
+
+    const auto text = local::read_document_text(call.arguments[0]);
+    return text && local::named_keys(*text).contains("listeners.plaintext");
+}
+
 } // namespace
+
+std::function<void(api::ClusterLayout&)>
+listener_defaults(const Invocation& call, std::optional<api::ClientCertificate> certificate) {
+    if (file_names_plaintext(call)) return {};
+
+    return [opens_iam = call.has("--aws"), certificate](api::ClusterLayout& layout) {
+        if (opens_iam) layout.listeners.iam = true;
+
+        api::ListenerPlan effective = layout.listeners;
+        effective.certificate = certificate.value_or(effective.certificate);
+        if (effective.authenticates()) layout.listeners.plaintext = false;
+    };
+}
 
 base::Result<> parse_listener_list(const std::string& names, const std::optional<std::string>& inter_broker,
                                    api::ListenerPlan& plan) {

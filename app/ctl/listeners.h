@@ -1,9 +1,12 @@
 #pragma once
 // Parses the listener options of a local cluster.
 
+#include "api/rows/layout.h"
 #include "api/rows/security.h"
 #include "app/ctl/command.h"
 #include "base/result.h"
+
+#include <functional>
 
 namespace ctl {
 
@@ -25,5 +28,10 @@ base::Result<> parse_listener_list(const std::string& names, const std::optional
                                    api::ListenerPlan& plan);
 /// Applies --listeners, --inter-broker and --reach, if given, to `plan`.
 base::Result<> apply_listener_options(const Invocation& call, api::ListenerPlan& plan);
+
+/// For `serve`: --aws and required certificates close plaintext, unless the cluster file names it.
+/// --listeners and Kafka's variables apply afterwards, and can open it. The result may be empty.
+std::function<void(api::ClusterLayout&)>
+listener_defaults(const Invocation& call, std::optional<api::ClientCertificate> certificate = {});
 
 } // namespace ctl

@@ -115,7 +115,10 @@ base::Result<> configure_account(const Invocation& call, Arguments& arguments) {
     const auto reach = arguments.container ? api::ListenerReach::network : api::ListenerReach::machine;
     arguments.options.entry_points.push_back(api::aws_entry_point(reach));
 
-    if (!arguments.container) return {};
+    if (!arguments.container) {
+        if (call.has("--aws")) arguments.options.adapt_defaults = listener_defaults(call);
+        return {};
+    }
     if (arguments.container->token().empty()) {
         return Error(ErrorCategory::invalid_config,
                      "In a container, the AWS endpoint needs RIPARIUM_TOKEN as the root's secret key. Create "
@@ -292,7 +295,7 @@ Commands serve_commands() {
                "With authentication, open plaintext only if it is named. "
                "With RIPARIUM_TOKEN, accept `cluster attach` on port 9099"},
               {"--aws", "",
-               "Start an AWS endpoint that enforces IAM, and open the IAM listener. "
+               "Start an AWS endpoint that enforces IAM, and open the IAM listener instead of plaintext. "
                "A cluster file with an iam section implies it"},
               placeholders_option,
               {"--metrics", "",

@@ -117,18 +117,48 @@ class Access(ContainerCase):
         file = self.write('listeners: {client_certificates: required}')
         self.assertIn('needs the TLS listener', ripariumctl('serve', file, code=1))
 
-    def test_a_stored_cluster_keeps_plaintext_until_its_file_closes_it(self):
+    def store_plaintext_by_default(self, *listeners):
+        """Leaves the folder of a file that got plaintext without naming it, as in the first release."""
         with Server(self.write('listeners: {scram: true, plaintext: true}')) as server:
             nodes = pathlib.Path(server.ready['data_dir']) / 'nodes.json'
+            for names in listeners:
+                server.ctl('cluster', 'listeners', names)
 
-        # Plaintext was once open by default, without this key.
         stored = json.loads(nodes.read_text())
         stored['document_keys'].remove('listeners.plaintext')
         nodes.write_text(json.dumps(stored))
+        return self.write('listeners: {scram: true}'), nodes.parent
 
-        for text, is_open in ('', True), ('', True), (', plaintext: false', False):
-            with Server(self.write(f'listeners: {{scram: true{text}}}')) as server:
-                self.assertEqual('plaintext' in server.ready['listeners'], is_open)
+    def assert_listeners(self, arguments, expected, closes_plaintext=False):
+        with Server(*map(str, arguments)) as server:
+            self.assertEqual(set(server.ready.get('listeners', ['plaintext'])), expected)
+        self.assertEqual('closes the plaintext listener' in server.stderr(), closes_plaintext)
+
+    def test_a_stored_cluster_closes_the_plaintext_that_its_file_does_not_name(self):
+        file, _ = self.store_plaintext_by_default()
+        self.assert_listeners([file], {'scram'}, closes_plaintext=True)
+        self.assert_listeners([file], {'scram'})
+
+        _, data = self.store_plaintext_by_default()
+        self.assert_listeners(['--data-dir', data], {'scram'}, closes_plaintext=True)
+
+    def test_a_stored_cluster_keeps_the_plaintext_that_was_chosen_at_run_time(self):
+        file, _ = self.store_plaintext_by_default('plaintext')
+        self.assert_listeners([file], {'plaintext'})
+
+    def test_a_file_that_starts_to_ask_for_scram_closes_plaintext(self):
+        self.assert_listeners([self.write()], {'plaintext'})
+        self.assert_listeners([self.write('listeners: {scram: true}')], {'scram'}, closes_plaintext=True)
+
+    def test_serve_with_aws_opens_plaintext_only_if_it_is_named(self):
+        preset = '--preset', 'single', '--data-dir', self.volume / 'preset'
+        self.assert_listeners(preset, {'plaintext'})
+        self.assert_listeners([*preset, '--aws'], {'iam'}, closes_plaintext=True)
+        self.assert_listeners([*preset, '--aws', '--listeners', 'plaintext,iam'], {'plaintext', 'iam'})
+        self.assert_listeners([*preset, '--aws'], {'plaintext', 'iam'})
+
+        self.assert_listeners([self.write(), '--aws'], {'iam'})
+        self.assert_listeners([self.write('listeners: {plaintext: true}'), '--aws'], {'plaintext', 'iam'})
 
     def test_removing_a_listener_from_the_file_does_not_open_plaintext_beside_another(self):
         with Server(self.write('listeners: {scram: true}')) as server:

@@ -4,6 +4,7 @@
 #include "api/commands/security_commands.h"
 #include "api/commands/topic_commands.h"
 #include "app/ctl/input_file.h"
+#include "app/ctl/listeners.h"
 #include "base/json/members.h"
 #include "base/log.h"
 #include "base/rng.h"
@@ -19,7 +20,6 @@
 #include "session/local/control/remote_access.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/topology/document.h"
-#include "session/local/topology/layout_merge.h"
 #include "session/local/topology/node_list.h"
 
 #include <fmt/format.h>
@@ -34,30 +34,6 @@ constexpr const char* environment_names_file = "environment.json";
 
 base::Error container_error(std::string message) {
     return {base::ErrorCategory::invalid_config, std::move(message)};
-}
-
-/// A container publishes every open listener, so authentication turns off the default of plaintext.
-/// --listeners and Kafka's variables apply afterwards, and can open it.
-struct ContainerDefaults {
-    bool file_names_plaintext = false;
-    bool opens_iam = false;
-    std::optional<api::ClientCertificate> certificate;
-
-    void operator()(api::ClusterLayout& layout) const {
-        if (file_names_plaintext) return;
-        if (opens_iam) layout.listeners.iam = true;
-
-        api::ListenerPlan effective = layout.listeners;
-        effective.certificate = certificate.value_or(effective.certificate);
-        if (effective.authenticates()) layout.listeners.plaintext = false;
-    }
-};
-
-bool file_names_plaintext(const Invocation& call) {
-    if (call.arguments.empty()) return false;
-
-    const auto text = local::read_document_text(call.arguments[0]);
-    return text && local::named_keys(*text).contains("listeners.plaintext");
 }
 
 } // namespace
@@ -113,8 +89,7 @@ base::Result<> ContainerMode::configure(const Invocation& call, local::EmbeddedO
     containers::restore_private_modes(data_dir_);
 
     options.published = config_.listeners;
-    options.adapt_defaults =
-        ContainerDefaults{file_names_plaintext(call), call.has("--aws"), config_.certificate};
+    options.adapt_defaults = listener_defaults(call, config_.certificate);
     if (!token_.empty()) {
         options.entry_points.push_back(
             {"attach", api::ListenerReach::network, api::Authentication::token, api::Rights::owner});

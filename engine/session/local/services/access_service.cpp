@@ -88,6 +88,13 @@ base::Result<> AccessService::prepare() {
     widened_at_start_ = previous ? widened_keys(*previous, cluster_.layout) : std::vector<std::string>();
     update_row();
 
+    if (previous && previous->listeners.plaintext && !cluster_.layout.listeners.plaintext) {
+        base::log::warn("security",
+                        "{}: This start closes the plaintext listener of the previous run. To keep it, add "
+                        "'plaintext: true' under listeners in the cluster file, or name it in --listeners.",
+                        cluster_.row.name);
+    }
+
     // The start saves the new settings before it is ready. If it then fails, the next one sees no change.
     for (const api::AccessWarning& warning : api::access_of(cluster_.row).warnings) {
         const bool is_about_previous_run = warning.kind == api::AccessWarningKind::widened ||

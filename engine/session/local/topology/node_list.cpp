@@ -7,6 +7,7 @@
 #include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
 
+#include <algorithm>
 #include <boost/json.hpp>
 #include <fmt/format.h>
 #include <stdexcept>
@@ -49,6 +50,12 @@ json::object read_node_list_object(platform::Disk& disk, const std::filesystem::
     return base::parse_object(content ? base::as_text(*content) : "").value_or(json::object());
 }
 
+bool opens_same_listeners(const api::ListenerPlan& one, const api::ListenerPlan& other) {
+    return std::ranges::all_of(api::listener_kinds, [&](api::ListenerKind kind) {
+        return one.is_open(kind) == other.is_open(kind);
+    });
+}
+
 /// Throws on invalid JSON; the caller catches the exception.
 NodeList read(const json::value& from) {
     NodeList list;
@@ -84,13 +91,21 @@ NodeList read(const json::value& from) {
     if (const json::value* keys = from.as_object().if_contains("document_keys"))
         for (const json::value& key : keys->as_array()) list.document_keys.emplace(key.as_string());
 
-    // The stored document spells out its defaults. One that differs from today's is no edit of the file.
-    if (list.document && !list.document_keys.empty() && !list.document_keys.contains("listeners.plaintext"))
-        apply_plaintext_default(list.document->listeners);
+    // The stored document spells out the defaults of its time. Today's default counts as an edit of the file,
+    // and so closes plaintext, unless the user has chosen other listeners since.
+    if (!opens_same_listeners(list.layout->listeners, list.document->listeners))
+        list.document = declared_layout(list);
     return list;
 }
 
 } // namespace
+
+api::ClusterLayout declared_layout(const NodeList& list) {
+    api::ClusterLayout layout = *list.document;
+    if (!list.document_keys.empty() && !list.document_keys.contains("listeners.plaintext"))
+        apply_plaintext_default(layout.listeners);
+    return layout;
+}
 
 NodeList node_list_of(const api::ClusterLayout& layout, const NodePlan& plan) {
     NodeList list;
@@ -192,7 +207,7 @@ Result<api::ClusterLayout> load_stored_layout(const std::filesystem::path& data_
 
     platform::PosixDisk disk;
     auto list = load_node_list(disk, data_dir);
-    if (list) return std::move(*list->document);
+    if (list) return declared_layout(*list);
     if (disk.exists(data_dir / node_list_name) && !asks_for_reset(disk, data_dir)) return list.error();
 
     return Error(ErrorCategory::invalid_argument,

@@ -30,6 +30,8 @@ struct NodeList {
 };
 
 NodeList node_list_of(const api::ClusterLayout& layout, const NodePlan& plan);
+/// The list's document, with today's defaults for the keys that it did not name. REQUIRES: it has one.
+api::ClusterLayout declared_layout(const NodeList& list);
 KnownAddresses addresses_of(const NodeList& list);
 /// Replaces the file atomically and durably. It keeps members that this build does not know.
 base::Result<> save_node_list(platform::Disk& disk, const std::filesystem::path& data_dir,

@@ -112,7 +112,8 @@ Result<> TopologyStore::check_same_cluster(const fs::path& data_dir, const NodeL
 
         const bool has_its_own = disk_.exists(default_data_dir(document) / node_list_name);
         if (same_name && !has_its_own &&
-            (same_layout(configured_layout_, left.document) || same_layout(configured_layout_, left.layout)))
+            (same_layout(configured_layout_, declared_layout(left)) ||
+             same_layout(configured_layout_, left.layout)))
             return {};
     }
 
@@ -160,7 +161,7 @@ Result<TopologyStore::StoredTopology> TopologyStore::load(const fs::path& data_d
         if (const auto same = check_same_cluster(data_dir, *list); !same) return same.error();
         // A preset only creates a cluster and never modifies an existing one.
         if (document_.empty() && list->document) {
-            configured_layout_ = with_defaults(*list->document);
+            configured_layout_ = with_defaults(declared_layout(*list));
             configured_keys_ = list->document_keys;
         }
     }
