@@ -5,6 +5,7 @@
 #include "api/documents/resource_diff.h"
 #include "api/rows/remote_store.h"
 #include "api/rows/schema_registry_row.h"
+#include "base/secrets/secrets.h"
 #include "base/text.h"
 
 #include <algorithm>
@@ -207,6 +208,22 @@ void adapt_topics(const ResourcesResponse& dump, LocalDocument& clone) {
     }
 }
 
+/// A masked value fails to log in. Leaving it out could widen access, as it would for the URL of a JWKS.
+void mask_broker_credentials(ClusterLayout& layout, std::vector<std::string>& notes) {
+    std::vector<std::string> masked;
+    for (auto& [key, value] : layout.broker_config) {
+        if (base::embedded_credentials(value).empty()) continue;
+
+        value = base::mask_secrets(value);
+        masked.push_back(key);
+    }
+
+    if (masked.empty()) return;
+    notes.push_back(fmt::format("The credentials in these broker settings are masked. Enter them before you "
+                                "start the file: {}.",
+                                fmt::join(masked, ", ")));
+}
+
 ComparedBrokers compared_brokers(const std::vector<AzLayout>& azs,
                                  const std::map<std::string, std::string>& config, bool is_document) {
     ComparedBrokers brokers;
@@ -255,6 +272,7 @@ std::string drop_foreign_configs(ClusterResources& resources) {
 LocalDocument document_of(const ResourcesResponse& dump, const std::string& name) {
     LocalDocument result;
     result.document.layout = closest_layout(dump, name, result.notes);
+    mask_broker_credentials(*result.document.layout, result.notes);
     result.document.resources = dump.resources;
     if (!dump.layout && dump.resources.templates) {
         result.notes.push_back(

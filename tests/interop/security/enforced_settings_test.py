@@ -4,6 +4,8 @@ import json
 import pathlib
 import unittest
 
+from kafka.record.util import calc_crc32c
+
 from harness.server import Folder, Server, ripariumctl, run_cli
 
 UNENFORCED = (
@@ -25,6 +27,16 @@ UNENFORCED_AT_START = (
     'sasl.oauthbearer.jwt.validator.class=org.apache.kafka.common.security.oauthbearer.BrokerJwtValidator',
     'delegation.token.secret.key=${env:SECRET}',
 )
+
+
+def replace_in_batches(path, old, new):
+    """Replaces bytes in a file of uncompressed record batches, and corrects their checksums."""
+    content, start = bytearray(path.read_bytes().replace(old, new)), 0
+    while size := int.from_bytes(content[start + 8 : start + 12]):
+        end = start + 12 + size
+        content[start + 17 : start + 21] = calc_crc32c(bytes(content[start + 21 : end])).to_bytes(4)
+        start = end
+    path.write_bytes(content)
 
 
 class EnforcedSettings(unittest.TestCase):
@@ -63,6 +75,43 @@ class EnforcedSettings(unittest.TestCase):
         self.assert_refused('ssl.client.auth', 'serve', '--data-dir', self.data, '--listeners', 'tls')
         with self.serve('--listeners', 'tls', '--config', 'ssl.client.auth=none') as server:
             self.assertEqual(set(server.ready['listeners']), {'tls'})
+
+    def test_a_stored_static_setting_that_would_be_ignored_fails_the_start(self):
+        with self.serve('--listeners', 'tls'):
+            nodes = pathlib.Path(self.data, 'nodes.json')
+
+        # The first release stored it, and accepted clients without a certificate.
+        stored = json.loads(nodes.read_text())
+        stored['layout'].setdefault('broker_config', {})['ssl.client.auth'] = 'required'
+        nodes.write_text(json.dumps(stored))
+
+        self.assert_refused('ssl.client.auth', 'serve', '--data-dir', self.data)
+        self.assertEqual(json.loads(nodes.read_text()), stored)
+        with self.serve('--listeners', 'mtls') as server:
+            self.assertEqual(set(server.ready['listeners']), {'mtls'})
+
+    def test_a_stored_dynamic_setting_that_would_be_ignored_fails_the_start(self):
+        with self.serve('--listeners', 'tls') as server:
+            server.ctl('config', 'set', 'broker', '1', 'ssl.client.auth=none    ')
+
+        # Only the first release accepted this value for a running broker.
+        for path in pathlib.Path(self.data).glob('*/__cluster_metadata-0/0*'):
+            if path.suffix in ('.log', '.checkpoint'):
+                replace_in_batches(path, b'none    ', b'required')
+
+        self.assert_refused('ssl.client.auth', 'serve', '--data-dir', self.data)
+        with self.serve('--config', 'ssl.client.auth=none') as server:
+            self.assertEqual(set(server.ready['listeners']), {'tls'})
+
+    def test_a_dump_masks_the_credentials_of_a_url_and_keeps_the_setting(self):
+        key, url = 'sasl.oauthbearer.jwks.endpoint.url', 'https://ann:{0}@127.0.0.1:1/keys?access_token={0}'
+        with self.serve('--config', f'{key}={url.format("hunter2")}'):
+            dump = run_cli('dump', '--data-dir', self.data, '-o', 'json')
+
+        self.assertEqual(json.loads(dump.stdout)['broker_config'][key], url.format('********'))
+        self.assertIn(key, dump.stderr)
+        self.assertNotIn('hunter2', dump.stdout + dump.stderr)
+        self.assertEqual(pathlib.Path(self.data, 'nodes.json').stat().st_mode & 0o077, 0)
 
     def test_the_clone_of_an_encrypted_cluster_is_encrypted(self):
         file, key = self.folder / 'clone.yaml', str(self.folder / 'clone.key')

@@ -2,6 +2,7 @@
 
 #include "api/documents/resource_diff.h"
 #include "api/rows/remote_store.h"
+#include "base/secrets/secrets.h"
 #include "base/stored_format.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/kafka_release.h"
@@ -270,7 +271,8 @@ bool has_secret(const api::ClusterLayout& layout) {
             metadata::find_config_before_kafka_4(metadata::ConfigResourceType::broker, setting.first))
             return false;
         const metadata::ConfigDefinition* key = metadata::find_listener_config(setting.first);
-        return !key || key->type == metadata::ConfigType::password;
+        return !key || key->type == metadata::ConfigType::password ||
+               !base::embedded_credentials(setting.second).empty();
     });
 }
 
