@@ -16,6 +16,7 @@
 #include "base/assert.h"
 #include "base/log.h"
 #include "kafka/metadata/configs/tiered_configs.h"
+#include "metrics/exposition.h"
 #include "platform/descriptor.h"
 #include "platform/files.h"
 #include "platform/private_files.h"
@@ -398,6 +399,13 @@ JsonObject ClusterReconciler::account_document() const {
         if (const msk::BrokerType* type = msk::find_broker_type(info.provisioned->instance_type))
             document["recommendedPartitions"] = type->recommended_partitions;
     }
+
+    // A pending update counts already, so that the other exporter's port is never open.
+    const auto& work = entry().work;
+    const bool enables_exporter = work && work->wanted && work->wanted->has_open_monitoring();
+    if (const auto& monitored = enables_exporter ? work->wanted : info.provisioned;
+        monitored && monitored->jmx_exporter != monitored->node_exporter)
+        document["disabledExporterPort"] = monitored->jmx_exporter ? metrics::node_port : metrics::jmx_port;
 
     if (gateway_.store().settings.enforce) {
         const msk::Throughput limits = msk::throughput_of(info);

@@ -127,6 +127,7 @@ std::deque<api::Command> ClusterReconciler::commands_for_stage(Stage stage) {
 
     if (stage == Stage::settings && work.settings) return settings_commands(*work.settings);
     if (stage == Stage::watch && work.monitoring) {
+        push_account_state(nullptr); // It says which exporter stays disabled.
         return {api::SetOpenMonitoring{wanted.has_open_monitoring()},
                 api::DeliverLogs{log_delivery_folder(gateway_.options().folder, wanted.broker_logs())},
                 api::DeliverLogs{log_delivery_folder(gateway_.options().folder, wanted.authorizer_logs()),

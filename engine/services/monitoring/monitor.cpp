@@ -118,9 +118,13 @@ void Monitor::update_exporters(const std::vector<api::BrokerRow>& brokers) {
     auto before = std::exchange(servers_, {});
     std::string error;
 
+    const bool is_open = recorder_.is_running() && recorder_.open_monitoring();
+    const std::int64_t disabled_port =
+        is_open && cluster_.disabled_exporter_port ? cluster_.disabled_exporter_port(recorder_.folder()) : 0;
+
     for (const api::BrokerRow& broker : brokers) {
         for (const std::uint16_t port : {metrics::jmx_port, metrics::node_port}) {
-            if (!recorder_.is_running() || !recorder_.open_monitoring()) continue;
+            if (!is_open || port == disabled_port) continue;
 
             const net::Endpoint at(metrics::host_of(broker), metrics::exporter_port(broker, port));
             if (servers_.insert(before.extract(at)).inserted) continue;

@@ -29,6 +29,9 @@ public:
         std::function<void(const api::Approval&)> approve; ///< Approves what the user configures.
         std::shared_ptr<net::NetworkRules> network_rules;  ///< They also apply to the Prometheus ports.
         std::function<std::string(const std::filesystem::path&)> arn_of; ///< As in Recorder::Cluster.
+        /// The standard port of the exporter that stays closed in the cluster of a folder, or 0. May be
+        /// empty.
+        std::function<std::int64_t(const std::filesystem::path&)> disabled_exporter_port{};
     };
     using Run = Recorder::Run;
 

@@ -2,6 +2,7 @@
 
 import os
 import pathlib
+import socket
 import subprocess
 import sys
 import unittest
@@ -29,6 +30,31 @@ class ServiceModels(unittest.TestCase):
             check=False,
         )
         self.assertEqual(done.returncode, 0, done.stderr)
+
+
+class OpenMonitoring(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        aws.serve(cls)
+
+    def test_only_the_port_of_an_enabled_exporter_is_open(self):
+        def exporters(jmx, node):
+            enabled = {'JmxExporter': {'EnabledInBroker': jmx}, 'NodeExporter': {'EnabledInBroker': node}}
+            return {'OpenMonitoring': {'Prometheus': enabled}}
+
+        def is_open(port):
+            with socket.socket() as probe:
+                return probe.connect_ex((host, port)) == 0
+
+        arn = self.account.create('watched', Provisioned=aws.provisioned(**exporters(True, False)))
+        host = self.kafka.list_nodes(ClusterArn=arn)['NodeInfoList'][0]['BrokerNodeInfo']['Endpoints'][0]
+        self.assertEqual((is_open(11001), is_open(11002)), (True, False))
+
+        for wanted in (False, True), (True, True), (False, False):
+            version = self.account.info(arn)['CurrentVersion']
+            self.kafka.update_monitoring(ClusterArn=arn, CurrentVersion=version, **exporters(*wanted))
+            self.account.active(arn)
+            self.assertEqual((is_open(11001), is_open(11002)), wanted)
 
 
 class Tutorial(unittest.TestCase):

@@ -55,6 +55,11 @@ monitoring::Monitor::Cluster MonitoringService::monitor_dependencies() {
         return document ? base::text_at(*document, "arn") : std::string();
     };
 
+    const auto disabled_exporter_port = [](const std::filesystem::path& folder) -> std::int64_t {
+        const auto document = read_account_file(folder);
+        return document ? base::number_at(*document, "disabledExporterPort") : 0;
+    };
+
     return {cluster_.encrypted_disk,
             cluster_.clock,
             [this] { return cluster_.state.snapshot(); },
@@ -64,7 +69,8 @@ monitoring::Monitor::Cluster MonitoringService::monitor_dependencies() {
             [this](const api::Approval& approval) { return approvals_.is_approved(approval); },
             [this](const api::Approval& approval) { approvals_.approve(approval); },
             cluster_.network_rules,
-            arn_of};
+            arn_of,
+            disabled_exporter_port};
 }
 
 void MonitoringService::register_commands(router::CommandRouter& router) {
