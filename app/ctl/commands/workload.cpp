@@ -21,6 +21,7 @@
 #include <chrono>
 #include <cmath>
 #include <fmt/format.h>
+#include <iostream>
 #include <limits>
 
 namespace ctl {
@@ -192,6 +193,33 @@ base::Result<workload::TargetCluster> generator_target(const BrokerAccess& acces
     return target;
 }
 
+/// Follows the brokers of a local cluster, and the opening and closing of its plaintext listener.
+base::Result<> follow_local_cluster(BrokerAccess& access, workload::TargetCluster& target) {
+    const auto plaintext_brokers = local::load_broker_endpoints(access.data_dir, false);
+    const bool has_tls_brokers = !local::load_broker_endpoints(access.data_dir, true).empty();
+    const bool uses_tls = !target.security.empty();
+
+    const bool has_switched =
+        uses_tls ? !plaintext_brokers.empty() : plaintext_brokers.empty() && has_tls_brokers;
+    if (!has_switched) {
+        update_local_bootstrap(access, target);
+        return {};
+    }
+
+    auto owner = local::load_admin_connection(access.data_dir);
+    if (!owner) return owner.error();
+    access.owner = std::move(*owner);
+    access.bootstrap = plaintext_brokers;
+
+    auto switched = generator_target(access);
+    if (!switched) return switched.error();
+    target = std::move(*switched);
+    std::cerr << "Note: The cluster's listeners have changed. Reconnecting "
+              << (uses_tls ? "without" : "with")
+              << " TLS. Consumers continue when their previous session has timed out.\n";
+    return {};
+}
+
 void stop_generators(workload::LoadGenerators& generators, api::Feed& feed, GeneratorStats& stats,
                      int signals) {
     generators.stop_all();
@@ -215,7 +243,7 @@ int workload(const Invocation& call) {
 
     Impacts impacts;
     for (const api::StartLoadGenerators& plan : *plans) impacts.push_back(plan.impact());
-    const auto access = broker_access_of(call, impacts);
+    auto access = broker_access_of(call, impacts);
     if (!access) return access.error();
 
     auto target = generator_target(*access);
@@ -258,7 +286,9 @@ int workload(const Invocation& call) {
             break;
         }
 
-        if (!access->context) update_local_bootstrap(*access, *target);
+        if (const auto followed = access->context ? base::Result<>() : follow_local_cluster(*access, *target);
+            !followed)
+            return report_failure("Cannot follow the cluster's new listeners: " + followed.error().detail);
         load_generators.set_target(*target);
     }
 

@@ -164,6 +164,18 @@ class ChangingBrokers(ClientTest):
         self.finish(producer)
         self.assertEqual(values(server), ['second'])
 
+    def test_a_workload_follows_when_plaintext_closes_and_opens(self):
+        server = self.enterContext(Server('--preset', 'single'))
+        server.ctl('topic', 'create', 'orders:1')
+        options = '--consumers', '0', '--duration', '1min', '-o', 'json', *selection(server)
+        reports = map(json.loads, self.spawn('workload', 'run', 'orders', *options).stdout)
+        self.assertTrue(any(report['written'] > 0 for report in reports))
+
+        for listeners in 'scram', 'plaintext':
+            server.ctl('cluster', 'listeners', listeners)
+            stored = len(values(server))
+            self.assertTrue(any(report['written'] > stored for report in reports), listeners)
+
     def test_a_workload_ends_without_brokers_and_counts_undelivered_records_as_failed(self):
         server = self.enterContext(Server('--preset', 'single'))
         server.ctl('topic', 'create', 'plain', 'transactional')
