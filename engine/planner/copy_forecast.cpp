@@ -30,6 +30,21 @@ bool reports_free_space(const Placement::Broker& broker) {
     return !broker.log_dirs.empty() && std::ranges::all_of(broker.log_dirs, is_known);
 }
 
+/// Whether `other` may store its logs on that disk of `broker`. Kafka does not name its file systems. But
+/// brokers that share one report the same size, nearly the same used space, and enough of it for both.
+bool may_share_disk(const Placement::Broker& broker, const LogDirRow& disk, const Placement::Broker& other) {
+    const std::int64_t tolerance = disk.size / 50; // The brokers answer a moment apart.
+    const auto looks_alike = [&](const LogDirRow& it) {
+        return it.size == disk.size && std::abs(it.used - disk.used) <= tolerance;
+    };
+    if (std::ranges::none_of(other.log_dirs, looks_alike)) return false;
+
+    std::int64_t used = -disk.used;
+    for (const Placement::Broker* owner : {&broker, &other})
+        for (const LogDirRow& log_dir : owner->log_dirs) used += log_dir.used;
+    return broker.in_sync_bytes + other.in_sync_bytes <= used + tolerance;
+}
+
 } // namespace
 
 std::optional<std::int64_t> default_throttle_of(const ConfigResponse& all_brokers) {
@@ -96,6 +111,17 @@ double CopyForecast::growth_on(std::int32_t target) const {
     return growth;
 }
 
+double CopyForecast::extra_demand(const Placement& placement, const Placement::Broker& broker,
+                                  const LogDirRow& disk) const {
+    double demand = growth_on(broker.id);
+    for (const auto& [id, stream] : received_) {
+        const Placement::Broker* other = placement.find_broker(id);
+        if (id != broker.id && other && may_share_disk(broker, disk, *other))
+            demand += stream.bytes + growth_on(id);
+    }
+    return demand;
+}
+
 Text CopyForecast::obstacle(const Placement& placement, const Placement::Partition& partition,
                             const std::vector<std::int32_t>& to) const {
     const std::vector<std::int32_t> targets = copying_brokers(partition, to);
@@ -134,11 +160,23 @@ Text CopyForecast::obstacle(const Placement& placement, const Placement::Partiti
                         name, Text::bytes(throttle_), broker.id);
         }
 
-        const double demand = growth + (is_target ? static_cast<double>(*partition.size) : 0);
-        if (!broker.has_room_for(demand, demand)) {
+        const double size = is_target ? static_cast<double>(*partition.size) : 0;
+        if (!broker.has_room_for(size + growth, size + growth)) {
             return Text("%1 would fill the disk of broker %2 beyond %3%, because it grows during its copy. "
                         "Raise the throttle, or add storage.",
                         name, broker.id, max_planned_disk_percent);
+        }
+
+        const auto is_overfilled = [&](const LogDirRow& disk) {
+            const double own = static_cast<double>(broker.incoming_bytes) + size;
+            const double demand = own + together.extra_demand(placement, broker, disk);
+            return !disk.cordoned && !stays_within(DiskLimit::planned, disk, demand);
+        };
+        if (std::ranges::any_of(broker.log_dirs, is_overfilled)) {
+            return Text(
+                "%1 would fill the disk of broker %2 beyond %3% if another of its new brokers shares "
+                "that disk, as their free space suggests. Add storage, or move one replica at a time.",
+                name, broker.id, max_planned_disk_percent);
         }
     }
     return {};

@@ -29,6 +29,11 @@ public:
     void add(const Placement::Partition& partition, const std::vector<std::int32_t>& to, double copied = 0);
     bool empty() const { return sent_.empty(); }
 
+    /// What a disk of the broker needs beyond its `incoming_bytes`: the growth of its copies, and the copies
+    /// of brokers that may share that disk. Infinite if a copy would never finish.
+    double extra_demand(const Placement& placement, const Placement::Broker& broker,
+                        const LogDirRow& disk) const;
+
     /// Why this move must not start beside the others, with the next step. Empty if it may, and on a local
     /// cluster, whose copies end with the process that watches them.
     /// REQUIRES: the brokers' `incoming_bytes` include the other copies.

@@ -179,6 +179,7 @@ Placement placement_of(const RowStore& rows) {
 
         for (const std::int32_t id : row.replicas) {
             Placement::Broker& broker = broker_entry(placement, id);
+            if (contains(row.isr, id)) broker.in_sync_bytes += partition.size.value_or(0);
             if (!contains(row.adding, id)) continue;
 
             const double missing = 1 - fraction_copied(row, id).value_or(0);

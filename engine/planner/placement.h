@@ -17,6 +17,7 @@ struct Placement {
         bool is_disk_full = false;         ///< It takes no writes, whatever `log_dirs` says.
         std::int64_t incoming_bytes = 0;   ///< What reassignments in progress may still copy to it.
         std::optional<std::int32_t> hidden_replicas = 0; ///< Unset if ACLs may hide some.
+        std::int64_t in_sync_bytes = 0;                  ///< The known size of its in-sync replicas.
 
         /// The used share of the fullest volume, where 1 is full.
         std::optional<double> disk_usage() const;

@@ -256,6 +256,47 @@ private slots:
         QCOMPARE(rig.progress().state, PlanState::completed);
     }
 
+    void brokers_that_may_share_a_disk_do_not_fill_it_together() {
+        for (const bool is_shared : {true, false}) {
+            Rig rig = external_rig(2, 0);
+            rig.plan.moves[1].to = {1, 5, 3};
+            rig.broker(4).log_dirs[0].used = 75 * gigabyte / 10;
+            rig.broker(5).log_dirs[0].used = (is_shared ? 76 : 70) * gigabyte / 10;
+            rig.start(5);
+
+            QCOMPARE(std::ssize(rig.round().start), is_shared ? 1 : 2);
+            VERIFY_EMPTY(rig.round().start);
+        }
+    }
+
+    void a_move_with_two_new_replicas_on_one_disk_must_fit_twice() {
+        Rig rig = external_rig(1, 0);
+        rig.plan.moves[0].to = {4, 5, 3};
+        rig.broker(4).log_dirs[0].used = rig.broker(5).log_dirs[0].used = 75 * gigabyte / 10;
+        rig.start(5);
+
+        VERIFY_EMPTY(rig.round().start);
+        VERIFY_CONTAINS(rig.progress().detail, "shares that disk");
+
+        // One disk could not hold the logs of both brokers.
+        rig.broker(4).in_sync_bytes = rig.broker(5).in_sync_bytes = 7 * gigabyte;
+        QCOMPARE(std::ssize(rig.round().start), 1);
+    }
+
+    void a_lower_throttle_rolls_back_a_copy_only_if_it_no_longer_fits() {
+        Rig rig = external_rig(1, 1e6);
+        rig.start();
+        QCOMPARE(std::ssize(rig.round().start), 1);
+
+        rig.execution->apply({Action::resume, api::PlanLimits{.throttle = 10'000'000}});
+        VERIFY_EMPTY(rig.round().cancel);
+
+        rig.execution->apply({Action::resume, api::PlanLimits{.throttle = 3'000'000}});
+        QCOMPARE(std::ssize(rig.round().cancel), 1);
+        for (int round = 0; round < 3; ++round) VERIFY_EMPTY(rig.round().start);
+        VERIFY_CONTAINS(rig.progress().detail, "would never finish");
+    }
+
     void a_lower_or_hidden_default_rate_holds_back_a_growing_copy() {
         const std::pair<std::int64_t, const char*> cases[]{{1'000, "would never finish"},
                                                            {api::unknown_throttle, "default throttle rate"}};

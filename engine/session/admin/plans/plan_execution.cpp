@@ -57,8 +57,10 @@ std::optional<api::StuckMove> obstacle_of(const api::Placement& placement, const
     return std::nullopt;
 }
 
-/// Names a disk that the copies of the partition would fill, or returns an empty string.
-std::string endangered_disk(const api::Placement& placement, const PlacedPartition& partition) {
+/// Names a disk that the copies of the partition would fill, or returns an empty string. With a `forecast`,
+/// they must also fit unwatched.
+std::string endangered_disk(const api::Placement& placement, const PlacedPartition& partition,
+                            const api::CopyForecast* forecast) {
     for (const std::int32_t id : partition.adding) {
         const api::Placement::Broker* broker = placement.find_broker(id);
         if (!broker || !broker->is_live || api::contains(partition.isr, id)) continue;
@@ -67,7 +69,8 @@ std::string endangered_disk(const api::Placement& placement, const PlacedPartiti
         for (const api::LogDirRow& log_dir : broker->log_dirs) {
             const bool may_hold_it =
                 copy == partition.copies.end() ? !log_dir.cordoned : copy->log_dir == log_dir.path;
-            const auto incoming = static_cast<double>(broker->incoming_bytes);
+            auto incoming = static_cast<double>(broker->incoming_bytes);
+            if (forecast) incoming += forecast->extra_demand(placement, *broker, log_dir);
             if (may_hold_it && !api::stays_within(api::DiskLimit::running, log_dir, incoming))
                 return fmt::format("{} of broker {}", log_dir.path.empty() ? "the disk" : log_dir.path, id);
         }
@@ -259,7 +262,13 @@ void PlanExecution::apply(const PlanControl& control) {
     if (progress.state == PlanState::cancelling) return;
 
     progress.state = control.action == PlanControl::Action::pause ? PlanState::paused : PlanState::running;
-    progress.limits = control.limits.value_or(progress.limits);
+    if (!control.limits) return;
+
+    const std::int64_t before = progress.limits.throttle, after = control.limits->throttle;
+    const bool is_slower = after > 0 && (before == 0 || after < before);
+    for (std::size_t index = 0; index < watches_.size(); ++index)
+        watches_[index].is_slowed |= is_slower && record_.status.moves[index] == MoveState::copying;
+    progress.limits = *control.limits;
 }
 
 PlanStep PlanExecution::advance(const ClusterObservation& cluster, std::int64_t now_ms) {
@@ -282,8 +291,8 @@ PlanStep PlanExecution::advance(const ClusterObservation& cluster, std::int64_t 
     const bool has_moves_left = count(MoveState::done) + count(MoveState::skipped) < std::ssize(watches_);
     if (progress.state == PlanState::cancelling || !record_.status.failure.empty()) {
         cancel_moves(placement, step);
-        if (step.cancel.empty()) protect_disks(placement, step);
-    } else if (!protect_disks(placement, step) && add_brokers(placement, step)) {
+        if (step.cancel.empty()) protect_disks(cluster, step);
+    } else if (!protect_disks(cluster, step) && add_brokers(placement, step)) {
         if (has_moves_left)
             start_moves(cluster, step);
         else
@@ -523,8 +532,10 @@ std::string PlanExecution::roll_back(std::size_t index, const api::Placement& pl
 
 /// Returns whether a disk is at risk. A move that is rolled back is pending, and is skipped unless it fits
 /// again.
-bool PlanExecution::protect_disks(const api::Placement& placement, PlanStep& step) {
+bool PlanExecution::protect_disks(const ClusterObservation& cluster, PlanStep& step) {
     constexpr std::int64_t standstill_rate = 1'000;
+    const api::Placement& placement = cluster.placement;
+    const api::CopyForecast forecast = forecast_copies(cluster);
 
     bool is_at_risk = false;
     for (std::size_t index = 0; index < watches_.size() && step.cancel.size() < max_batch; ++index) {
@@ -534,7 +545,8 @@ bool PlanExecution::protect_disks(const api::Placement& placement, PlanStep& ste
         const Partition* partition = partition_of(placement, move);
         if (!partition || !has_target(*partition, move)) continue;
 
-        const std::string disk = endangered_disk(placement, *partition);
+        const bool needs_forecast = watches_[index].is_slowed && !placement.is_local;
+        const std::string disk = endangered_disk(placement, *partition, needs_forecast ? &forecast : nullptr);
         if (disk.empty()) continue;
 
         const std::string refusal = roll_back(index, placement, step);

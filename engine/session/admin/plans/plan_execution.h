@@ -3,9 +3,9 @@
 // carry out the step, and report what the controller has answered. Pure; one thread. Source: decision 0157.
 //
 // Invariants:
-// - A move starts only if api::check_move() accepts it in the same round, together with the copies in
-// progress.
+// - A move starts only if api::check_move() accepts it in the same round, with the copies in progress.
 // - On an external cluster, it also has to fit if the plan is interrupted at once; see api::CopyForecast.
+//   That is checked again once its throttle has been lowered.
 // - A move is rolled back only if api::check_rollback() accepts it in the same round.
 // - No copy starts beside a reassignment of another tool or machine.
 // - A copy that would fill its disk is rolled back, or else nearly stopped by the throttle.
@@ -123,7 +123,8 @@ private:
         std::optional<std::int64_t> waits_since_ms;
         double copied = 0;
         api::CatchUpWatch catch_up;
-        double growth = 0; ///< The partition's recent peak, in bytes per second.
+        double growth = 0;      ///< The partition's recent peak, in bytes per second.
+        bool is_slowed = false; ///< The throttle is lower than the one that its start was checked with.
     };
     struct WorkSample {
         std::int64_t time_ms = 0;
@@ -143,7 +144,7 @@ private:
     /// Returns the move's partition with the peak of its growth.
     Partition at_peak_growth(std::size_t index, Partition partition) const;
     bool may_start(std::size_t index, const api::Placement& placement);
-    bool protect_disks(const api::Placement& placement, PlanStep& step);
+    bool protect_disks(const ClusterObservation& cluster, PlanStep& step);
     std::string roll_back(std::size_t index, const api::Placement& placement, PlanStep& step);
     void cancel_moves(const api::Placement& placement, PlanStep& step);
     void remove_brokers(const api::Placement& placement, PlanStep& step);
