@@ -74,6 +74,12 @@ Awaitable<base::Result<api::GroupsResponse>> describe_groups(const client::Clust
 
     if (command.id.empty()) {
         auto snapshots = co_await client::read_all_groups(client);
+        if (!snapshots && snapshots.error().code == kafka::ErrorCode::unknown_server_error) {
+            co_return base::Error(
+                snapshots.error(),
+                "A broker cannot list its groups (UNKNOWN_SERVER_ERROR). Look for the cause, "
+                "such as a corrupt __consumer_offsets, in the status or the broker's log.");
+        }
         if (!snapshots) co_return snapshots.error();
 
         for (client::GroupSnapshot& group : *snapshots) {

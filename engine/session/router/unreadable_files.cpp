@@ -5,6 +5,7 @@
 #include "services/monitoring/settings_file.h"
 #include "session/router/template_store.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <utility>
 
@@ -27,8 +28,12 @@ bool UnreadableFiles::update(const std::filesystem::path& folder, std::vector<st
             file_errors_.push_back(settings.error().detail);
     }
 
+    std::vector<std::filesystem::path> set_aside = platform::damaged_files(folder);
+    for (const std::filesystem::path& shared : shared_folders_)
+        std::ranges::move(platform::damaged_files(shared), std::back_inserter(set_aside));
+
     std::vector<std::string> found = file_errors_;
-    for (const std::filesystem::path& file : platform::damaged_files(folder)) {
+    for (const std::filesystem::path& file : set_aside) {
         found.push_back(fmt::format("{} was set aside, and what could not be read from it is missing. "
                                     "Delete it to dismiss this problem.",
                                     file.string()));

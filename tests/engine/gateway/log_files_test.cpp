@@ -51,6 +51,15 @@ private slots:
         group.put("new");
         QCOMPARE(group.files.read().value().at(0).message, "new");
     }
+    void a_damaged_list_of_streams_is_reported_and_not_replaced() {
+        TemporaryLogGroup group;
+        group.put("kept");
+        std::filesystem::resize_file(group.folder / "streams.json", 5);
+
+        VERIFY_FAILS_WITH(group.files.read(), "streams.json is damaged");
+        VERIFY_FAILS_WITH(group.files.create_stream("b", 0), "streams.json is damaged");
+        QCOMPARE(std::filesystem::file_size(group.folder / "streams.json"), 5U);
+    }
     void ids_keep_increasing_after_every_segment_has_expired() {
         TemporaryLogGroup group;
         group.put("old");

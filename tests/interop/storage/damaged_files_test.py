@@ -131,6 +131,27 @@ class DamagedFiles(unittest.TestCase):
                 kept.unlink()
             until_equal(lambda: problems('-d', self.data), [])
 
+    def test_a_damaged_list_of_address_ranges_is_reported(self):
+        state = pathlib.Path(self.enterContext(Folder()))
+        (state / 'riparium').mkdir()
+        self.write(state / 'riparium/addresses.json', 'garbage')
+
+        environment = {**os.environ, 'XDG_STATE_HOME': str(state)}
+        with Server('--preset', 'single', '--data-dir', self.data, environment=environment):
+            until(lambda: 'addresses.json.damaged' in str(problems('-d', self.data)), 'the problem')
+
+    def test_groups_in_a_corrupt_offsets_log_are_not_listed_as_none(self):
+        with self.server() as server:
+            for _ in range(3):
+                run_cli('produce', 'orders', '-d', self.data, stdin='x')
+                server.ctl('consume', 'orders', '--group', 'billing')
+        segment = max(self.data.glob('broker-1/__consumer_offsets-*/*.log'), key=lambda it: it.stat().st_size)
+        segment.write_bytes(segment.read_bytes().replace(b'billing', b'altered', 1))
+
+        with self.server():
+            listed = run_cli('group', 'list', '-d', self.data, code=1)
+            self.assertIn('cannot list its groups', listed.stderr)
+
     def test_files_of_a_newer_build_are_reported_and_left_alone(self):
         for name in 'templates.yaml', 'watch.json', 'plan-journal.json':
             self.write(self.data / name, NEWER)

@@ -33,8 +33,7 @@ base::Result<> deliver_to_log_group(AwsGateway& gateway, const Connector& connec
     }
 
     LogFiles files(gateway.disk(), log_group_folder(gateway.options().folder, *group));
-    if (!files.streams().contains(stream))
-        if (const auto created = files.create_stream(stream, gateway.now()); !created) return created;
+    if (const auto created = files.create_stream(stream, gateway.now()); !created) return created;
 
     std::vector<LogEvent> batch;
     for (const api::WorkerLogEvent& event : events)

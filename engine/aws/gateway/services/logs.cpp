@@ -44,6 +44,12 @@ void require_log_files(const base::Result<>& result) {
     if (!result) throw ApiError{503, "ServiceUnavailableException", result.error().detail, {}};
 }
 
+std::map<std::string, LogStream> streams_of(const LogFiles& files) {
+    auto streams = files.streams();
+    if (!streams) require_log_files(streams.error());
+    return std::move(*streams);
+}
+
 [[noreturn]] void throw_no_log_stream() {
     throw_api_error("ResourceNotFoundException", "The specified log stream does not exist.");
 }
@@ -148,21 +154,21 @@ typename Request::Response list_log_group_tags(Call& call, const Request& in) {
 
 void create_log_stream(Call& call, const aws::logs::CreateLogStream& in) {
     LogFiles files = log_files_of(call, log_group_of(call, in.log_group_name));
-    if (files.streams().contains(in.log_stream_name))
+    if (streams_of(files).contains(in.log_stream_name))
         throw_api_error("ResourceAlreadyExistsException", "The specified log stream already exists");
     require_log_files(files.create_stream(in.log_stream_name, call.now));
 }
 
 void delete_log_stream(Call& call, const aws::logs::DeleteLogStream& in) {
     LogFiles files = log_files_of(call, log_group_of(call, in.log_group_name));
-    if (!files.streams().contains(in.log_stream_name)) throw_no_log_stream();
+    if (!streams_of(files).contains(in.log_stream_name)) throw_no_log_stream();
     require_log_files(files.delete_stream(in.log_stream_name));
 }
 
 aws::logs::PutLogEvents::Response put_log_events(Call& call, const aws::logs::PutLogEvents& in) {
     const LogGroup& group = log_group_of(call, in.log_group_name);
     LogFiles files = log_files_of(call, group);
-    if (!files.streams().contains(in.log_stream_name)) throw_no_log_stream();
+    if (!streams_of(files).contains(in.log_stream_name)) throw_no_log_stream();
 
     std::vector<LogEvent> accepted;
     aws::Member<aws::logs::RejectedLogEventsInfo> rejected;
@@ -310,7 +316,7 @@ JsonObject log_stream_page(Call& call, const aws::logs::GetLogEvents& in,
     const bool forward = token.empty() ? *in.start_from_head : token[0] == 'f';
     const std::string mark = token.empty() ? "0" : token.substr(2);
     if (std::ranges::count(events, stream, &LogEvent::stream) == 0 &&
-        !log_files_of(call, log_group_of(call, in.log_group_name)).streams().contains(stream))
+        !streams_of(log_files_of(call, log_group_of(call, in.log_group_name))).contains(stream))
         throw_no_log_stream();
 
     std::vector<const LogEvent*> page;
@@ -345,7 +351,7 @@ JsonObject log_stream_list(Call& call, const aws::logs::DescribeLogStreams& in,
                            const std::vector<LogEvent>& events) {
     const LogGroup& group = log_group_of(call, in.log_group_name);
     std::map<std::string, aws::logs::LogStream> streams;
-    for (const auto& [name, stream] : log_files_of(call, group).streams())
+    for (const auto& [name, stream] : streams_of(log_files_of(call, group)))
         streams[name].creation_time = stream.created;
 
     for (const LogEvent& event : events) {

@@ -1,7 +1,5 @@
 #include "aws/gateway/store/log_files.h"
 
-#include "platform/damaged_files.h"
-
 #include <algorithm>
 #include <charconv>
 #include <fmt/format.h>
@@ -20,16 +18,18 @@ void LogStream::fields(base::JsonFields& f) {
     f("firstId", first_id);
 }
 
-std::map<std::string, LogStream> LogFiles::streams() const {
+base::Result<std::map<std::string, LogStream>> LogFiles::streams() const {
     std::map<std::string, LogStream> all;
     const std::filesystem::path file = folder_ / streams_file;
+    if (!disk_.exists(file)) return all;
+
     const auto bytes = platform::read_file(disk_, file);
-    if (!bytes) return all;
+    if (!bytes) return bytes.error();
 
     const auto json = base::parse_object(base::as_text(*bytes));
     if (json && base::read_json(*json, all, {})) return all;
-    (void)platform::set_aside_damaged(file, "it is not a list of log streams");
-    return {};
+    return base::Error(base::ErrorCategory::corruption,
+                       fmt::format("{} is damaged. Restore it, or delete the log group.", file.string()));
 }
 
 base::Result<> LogFiles::save(const std::map<std::string, LogStream>& streams) {
@@ -40,21 +40,27 @@ base::Result<> LogFiles::save(const std::map<std::string, LogStream>& streams) {
 
 base::Result<> LogFiles::create_stream(const std::string& name, base::TimestampMs now) {
     auto all = streams();
-    if (all.size() >= max_streams)
-        all.erase(std::ranges::min_element(all, {}, [](const auto& entry) { return entry.second.created; }));
+    if (!all) return all.error();
+    if (all->contains(name)) return {};
+
+    if (all->size() >= max_streams)
+        all->erase(
+            std::ranges::min_element(*all, {}, [](const auto& entry) { return entry.second.created; }));
 
     const std::vector<Segment> stored = segments();
     const std::int64_t next_id = stored.empty() ? 0
                                                 : stored.back().number * ids_per_segment +
                                                       static_cast<std::int64_t>(stored.back().file.size);
-    all[name] = {now, next_id};
-    return save(all);
+    (*all)[name] = {now, next_id};
+    return save(*all);
 }
 
 base::Result<> LogFiles::delete_stream(const std::string& name) {
     auto all = streams();
-    all.erase(name);
-    return save(all);
+    if (!all) return all.error();
+
+    all->erase(name);
+    return save(*all);
 }
 
 std::vector<LogFiles::Segment> LogFiles::segments() const {
@@ -103,6 +109,8 @@ base::Result<> LogFiles::append(const std::vector<LogEvent>& events) {
 
 base::Result<std::vector<LogEvent>> LogFiles::read() const {
     const auto known = streams();
+    if (!known) return known.error();
+
     std::vector<LogEvent> events;
     for (const Segment& segment : segments()) {
         const auto bytes = platform::read_file(disk_, folder_ / segment.file.name, ids_per_segment);
@@ -112,9 +120,9 @@ base::Result<std::vector<LogEvent>> LogFiles::read() const {
         for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
             end = std::min(text.find('\n', at), text.size());
             const auto line = base::parse_object(text.substr(at, end - at));
-            const auto stream = line ? known.find(base::text_at(*line, "s")) : known.end();
+            const auto stream = line ? known->find(base::text_at(*line, "s")) : known->end();
             const std::int64_t id = segment.number * ids_per_segment + static_cast<std::int64_t>(at);
-            if (stream != known.end() && id >= stream->second.first_id) {
+            if (stream != known->end() && id >= stream->second.first_id) {
                 events.push_back({stream->first, base::number_at(*line, "t"), base::number_at(*line, "i"),
                                   base::text_at(*line, "m"), id});
             }

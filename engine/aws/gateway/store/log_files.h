@@ -38,9 +38,9 @@ public:
     /// `disk` must outlive this object. The folder is created by the first write.
     LogFiles(platform::Disk& disk, std::filesystem::path folder) : disk_(disk), folder_(std::move(folder)) {}
 
-    /// A missing or damaged file gives no streams.
-    std::map<std::string, LogStream> streams() const;
-    /// REQUIRES: the stream does not exist.
+    /// A missing file gives no streams. While it is damaged, this and the functions that need it fail.
+    base::Result<std::map<std::string, LogStream>> streams() const;
+    /// Leaves an existing stream as it is.
     base::Result<> create_stream(const std::string& name, base::TimestampMs now);
     base::Result<> delete_stream(const std::string& name);
 

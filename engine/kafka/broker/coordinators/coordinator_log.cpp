@@ -173,9 +173,14 @@ void CoordinatorLog::each(const std::function<void(CoordinatorShard&)>& visit) c
         if (shard->loaded) visit(*shard->state);
 }
 
-bool CoordinatorLog::loading() const {
-    return std::ranges::any_of(
-        shards_, [](const auto& entry) { return !entry.second->loaded && !entry.second->failed; });
+ErrorCode CoordinatorLog::listing_error() const {
+    ErrorCode error = ErrorCode::none;
+    for (const auto& [index, shard] : shards_) {
+        // Clients would retry COORDINATOR_NOT_AVAILABLE until their timeout.
+        if (shard->failed) return ErrorCode::unknown_server_error;
+        if (!shard->loaded) error = ErrorCode::coordinator_load_in_progress;
+    }
+    return error;
 }
 
 void CoordinatorLog::create_topic() {

@@ -101,8 +101,9 @@ public:
     bool is_damaged(const replica::TopicPartitionId& partition) const;
     /// Visits every loaded shard.
     void each(const std::function<void(CoordinatorShard&)>& visit) const;
-    /// Whether any partition led here is still loading.
-    bool loading() const;
+    /// Why a list of what is coordinated here would be incomplete: UNKNOWN_SERVER_ERROR if a log is
+    /// unreadable, and COORDINATOR_LOAD_IN_PROGRESS while one is loading. Otherwise `none`.
+    kafka::ErrorCode listing_error() const;
 
     // ---- notifications from the broker
 

@@ -147,9 +147,9 @@ void handle_list_groups(BrokerContext& broker, node::Request request) {
     shorten_filter(body.types_filter);
 
     wire::ListGroupsResponse response;
-    if (broker.coordinators().groups().loading()) {
-        response.error_code = node::to_wire(ErrorCode::coordinator_load_in_progress);
-    } else {
+    const ErrorCode error = broker.coordinators().groups().listing_error();
+    response.error_code = node::to_wire(error);
+    if (error == ErrorCode::none) {
         broker.coordinators().groups().each([&](CoordinatorShard& shard) {
             auto& of_partition = static_cast<GroupShard&>(shard);
             std::ranges::move(of_partition.core().list(body), std::back_inserter(response.groups));

@@ -118,8 +118,8 @@ void handle_list_transactions(BrokerContext& broker, node::Request request) {
     }
 
     CoordinatorLog& log = broker.coordinators().transactions();
-    if (log.loading()) {
-        response.error_code = node::to_wire(ErrorCode::coordinator_load_in_progress);
+    if (const ErrorCode error = log.listing_error(); error != ErrorCode::none) {
+        response.error_code = node::to_wire(error);
         return request.reply(response);
     }
 

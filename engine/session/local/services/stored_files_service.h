@@ -1,8 +1,9 @@
 #pragma once
-// StoredFilesService reports the files in the data folder that cannot be read. It registers no commands.
-// Thread: control.
+// StoredFilesService reports the files that cannot be read: those of the data folder, the address ranges and
+// the progress of labs. It registers no commands. Thread: control.
 
 #include "session/local/cluster_context.h"
+#include "session/local/topology/address_registry.h"
 #include "session/router/unreadable_files.h"
 
 namespace local {
@@ -18,8 +19,14 @@ public:
     }
 
 private:
+    static std::vector<std::filesystem::path> state_folders() {
+        const std::filesystem::path state = AddressRegistry::default_path().parent_path();
+        if (state.empty()) return {};
+        return {state, state / "labs"};
+    }
+
     ClusterContext& cluster_;
-    router::UnreadableFiles files_;
+    router::UnreadableFiles files_{state_folders()};
 };
 
 } // namespace local
