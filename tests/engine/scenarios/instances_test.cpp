@@ -138,6 +138,22 @@ print("due:", time.monotonic() > due)')"),
         TRY_VERIFY_CONTAINS(instances.output(0), "due: True");
     }
 
+    void advancingTheTimersEndsARelativeSleep() {
+        for (const std::string call : {"ctypes.CDLL(None).sleep(3600)", "select.select([], [], [], 3600)",
+                                       "subprocess.run([\"sleep\", \"3600\"])"}) {
+            platform::LateClock clock(std::chrono::hours(2));
+            const std::string script = "import ctypes, select, subprocess, threading\n"
+                                       "threading.Timer(0.5, print, [\"waiting\"]).start()\n" +
+                                       call + "\nprint(\"woken\")";
+            scenarios::Instances instances(shell("python3 -uc '" + script + "'"), false);
+            QVERIFY(instances.start(0, clock.variables()));
+            TRY_VERIFY_CONTAINS(instances.output(0), "waiting");
+
+            clock.advance_timers();
+            TRY_VERIFY_CONTAINS(instances.output(0), "woken");
+        }
+    }
+
     void aListingGivesEachLineOnce() {
         const Listing listing = list(R"(seq 200000; echo notice >&2; printf '\r\n last ')");
         QCOMPARE(listing.error, "");

@@ -14,6 +14,7 @@
 #include <pthread.h>
 #include <semaphore.h>
 #include <sys/mman.h>
+#include <sys/select.h>
 #include <sys/stat.h>
 #include <sys/time.h>
 #include <threads.h>
@@ -22,6 +23,8 @@
 namespace {
 
 using platform::LateClockFile;
+
+constexpr long long one_second = 1'000'000'000; ///< In nanoseconds.
 
 const volatile LateClockFile* shared_file = nullptr;
 
@@ -76,6 +79,31 @@ void wait_in_slices(clockid_t clock, timespec deadline, const auto& times_out) {
         const bool is_last = ::clock_gettime(clock, &slice_end) != 0 || ++slice_end.tv_sec >= deadline.tv_sec;
         if (!times_out(real_deadline(is_last ? deadline : slice_end)) || is_last) return;
     }
+}
+
+/// Shorter sleeps are left alone, because they end soon after a jump anyway.
+bool is_long_sleep(const timespec& length) {
+    constexpr time_t century = 3'000'000'000;
+    return length.tv_sec > 1 && length.tv_sec < century && length.tv_nsec >= 0 && length.tv_nsec < one_second;
+}
+
+/// Sleeps until a deadline on the monotonic clock, so that a jump of that clock ends the sleep. Returns an
+/// error number, and then sets `rest` unless it is null.
+int sleep_to_deadline(timespec length, timespec* rest) {
+    const auto now = [] {
+        timespec time{};
+        ::clock_gettime(CLOCK_MONOTONIC, &time);
+        return time.tv_sec * one_second + time.tv_nsec;
+    };
+    const auto to_timespec = [](long long time) { return timespec{time / one_second, time % one_second}; };
+
+    const long long end = now() + length.tv_sec * one_second + length.tv_nsec;
+    const timespec deadline = to_timespec(end);
+    const int error = ::clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &deadline, nullptr);
+
+    const long long left = end - now();
+    if (error != 0 && rest) *rest = to_timespec(left > 0 ? left : 0);
+    return error;
 }
 
 } // namespace
@@ -138,14 +166,37 @@ int sem_timedwait(sem_t* semaphore, const timespec* deadline) {
 
 int clock_nanosleep(clockid_t clock, int flags, const timespec* until, timespec* rest) {
     const auto wait = original<clock_nanosleep>(__func__);
-    if (flags != TIMER_ABSTIME || (clock != CLOCK_REALTIME && clock != CLOCK_MONOTONIC))
-        return wait(clock, flags, until, rest);
+    if (clock != CLOCK_REALTIME && clock != CLOCK_MONOTONIC) return wait(clock, flags, until, rest);
+    if (flags != TIMER_ABSTIME)
+        return is_long_sleep(*until) ? sleep_to_deadline(*until, rest) : wait(clock, flags, until, rest);
 
     int result = 0;
     wait_in_slices(clock, *until, [&](timespec real) {
         result = wait(clock, flags, &real, nullptr);
         return result == 0;
     });
+    return result;
+}
+
+int nanosleep(const timespec* length, timespec* rest) {
+    const int error = clock_nanosleep(CLOCK_MONOTONIC, 0, length, rest);
+    if (error != 0) errno = error;
+    return error == 0 ? 0 : -1;
+}
+
+unsigned sleep(unsigned seconds) {
+    timespec rest{seconds, 0};
+    return nanosleep(&rest, &rest) == 0 ? 0 : static_cast<unsigned>(rest.tv_sec);
+}
+
+/// Python before 3.11 sleeps with a select() that has no descriptors.
+int select(int count, fd_set* reads, fd_set* writes, fd_set* errors, timeval* timeout) {
+    timespec rest{timeout ? timeout->tv_sec : 0, timeout ? timeout->tv_usec * 1000 : 0};
+    if (count != 0 || !is_long_sleep(rest))
+        return original<select>(__func__)(count, reads, writes, errors, timeout);
+
+    const int result = nanosleep(&rest, &rest);
+    *timeout = result == 0 ? timeval() : timeval{rest.tv_sec, rest.tv_nsec / 1000};
     return result;
 }
 
