@@ -16,6 +16,11 @@ namespace {
 
 using kafka::ErrorCode;
 
+std::string too_many_partitions() {
+    return fmt::format("Excessively large number of partitions per request. The limit is {}.",
+                       max_partitions_per_request);
+}
+
 ClusterImage::Configs configs_of(const wire::CreateTopicsRequest::CreatableTopic& topic) {
     ClusterImage::Configs configs;
     for (const auto& config : topic.configs)
@@ -97,8 +102,7 @@ Decision<wire::CreateTopicsResponse> ControllerCore::create_topics(const wire::C
             continue;
         }
         if (excessive) {
-            refuse(topic.name, base::Error(ErrorCode::policy_violation,
-                                           "Excessively large number of partitions per request."));
+            refuse(topic.name, base::Error(ErrorCode::policy_violation, too_many_partitions()));
             continue;
         }
 
@@ -424,8 +428,7 @@ base::Result<> ControllerCore::add_partitions(const AddPartitions& topic, const 
     if (quota)
         if (const auto ok = quota(static_cast<std::size_t>(additional)); !ok) return ok;
     if (records.size() + static_cast<std::size_t>(additional) > max_partitions_per_request) {
-        return base::Error(ErrorCode::policy_violation,
-                           "Excessively large number of partitions per request.");
+        return base::Error(ErrorCode::policy_violation, too_many_partitions());
     }
 
     const std::size_t replication_factor = info->partitions.empty() ? 1 : info->partitions[0].replicas.size();
