@@ -108,6 +108,34 @@ std::string_view credential_after(std::string_view text, std::string_view name) 
     return name.empty() ? name : option_value(name, text.substr(name.size()));
 }
 
+/// Removes the last word of a name such as "db.pass" or "db_pass", and returns it in lower case.
+std::string take_last_word(std::string_view& name) {
+    const std::string_view word(std::find_if_not(name.rbegin(), name.rend(), is_alphanumeric).base(),
+                                name.end());
+    name.remove_suffix(std::min(word.size() + 1, name.size()));
+    return lower_case(word);
+}
+
+/// Whether a statement assigns a string to an option or a variable whose name suggests a secret, as in
+/// 'db.pass' = 'x'. Such a name is too uncertain for is_secret(), which refuses a cluster file.
+bool assigns_likely_secret(std::string_view statement) {
+    constexpr std::string_view last_words[] = {"pw", "pass", "pin", "auth", "keyfile", "sas", "creds"};
+    constexpr std::string_view kinds_of_key[] = {"sas", "auth", "license", "signing", "encryption", "shared"};
+
+    for (std::size_t sign = statement.find('='); sign != npos; sign = statement.find('=', sign + 1)) {
+        const std::size_t quote = statement.find_first_not_of(' ', sign + 1);
+        if (quote == npos || statement[quote] != '\'' || reference_size(statement.substr(quote + 1)) > 0)
+            continue;
+
+        std::string_view name = statement.substr(0, sign);
+        name = name.substr(0, name.find_last_not_of(" '\"`") + 1);
+        const std::string word = take_last_word(name);
+        if (std::ranges::count(last_words, word) > 0) return true;
+        if (word == "key" && std::ranges::count(kinds_of_key, take_last_word(name)) > 0) return true;
+    }
+    return false;
+}
+
 struct Registry {
     std::mutex mutex;
     std::set<std::string> values; ///< It only grows, so views of its elements stay valid.
@@ -195,6 +223,8 @@ bool is_secret_client_key(std::string_view key) {
 bool statement_has_secret(std::string_view statement) {
     std::string line = ' ' + std::string(statement); // Thus a character precedes every value.
     std::ranges::replace_if(line, [](char c) { return c == '\n' || c == '\r' || c == '\t'; }, ' ');
+    if (secret_scan::assigns_likely_secret(line)) return true;
+
     return std::ranges::any_of(embedded_credentials(line), [](std::string_view value) {
         // A join condition such as a.token = b.token has none.
         return *(value.data() - 1) == '\'' || value.find('.') == secret_scan::npos ||

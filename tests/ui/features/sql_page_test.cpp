@@ -16,6 +16,7 @@
 #include <QComboBox>
 #include <QFileDialog>
 #include <QProgressBar>
+#include <QSettings>
 #include <QSpinBox>
 #include <QStackedWidget>
 #include <QTemporaryDir>
@@ -250,6 +251,8 @@ private slots:
         const QString join = u"SELECT * FROM a JOIN b ON a.token = b.token;"_s;
         history.setDraft(u"-- DEFINE password='x';\nSET 'aws.secret.key'='x';"_s + join);
         QCOMPARE(history.draft().trimmed(), join);
+        QVERIFY(
+            !QFile::permissions(QSettings().fileName()).testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
     }
     void production_confirms_a_drop_and_read_only_refuses_it() {
         api::Context context = support::sample_context("payments");

@@ -3,9 +3,9 @@
 #include "api/commands/template_commands.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
+#include "ui/core/panes/private_settings.h"
 #include "ui/core/style/icons.h"
 
-#include <QFile>
 #include <QRegularExpressionValidator>
 #include <QSettings>
 #include <QToolButton>
@@ -38,13 +38,6 @@ void setScenarioFieldValue(QWidget* field, const QString& value) {
 
 QString scenarioFieldSetting(const QWidget* field) {
     return "scenarios/options/"_L1 + field->objectName();
-}
-
-/// A command can contain a password. QSettings keeps the permissions of a file that it rewrites.
-void hideFromOtherUsers(QSettings& settings) {
-    QFile file(settings.fileName());
-    if (!file.exists()) settings.sync();
-    file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
 }
 
 QStringList splitScenarioTopics(QString list) {

@@ -2,6 +2,7 @@
 
 #include "base/secrets/secrets.h"
 #include "features/sql/api/sql_script.h"
+#include "ui/core/panes/private_settings.h"
 #include "ui/core/style/format.h"
 
 #include <QSettings>
@@ -28,7 +29,10 @@ void SqlHistory::add(const QString& statement) {
     QStringList recent = statements();
     recent.removeAll(statement);
     recent.prepend(statement);
-    QSettings().setValue(historyKey_, recent.mid(0, max_statements));
+
+    QSettings settings;
+    settings.setValue(historyKey_, recent.mid(0, max_statements));
+    hideFromOtherUsers(settings);
 }
 
 void SqlHistory::clear() {
@@ -51,7 +55,10 @@ void SqlHistory::setDraft(const QString& text) {
     const auto all = api::split_sql(script);
     for (auto it = all.rbegin(); it != all.rend(); ++it)
         if (base::statement_has_secret(it->text)) script.erase(it->offset, it->text.size());
-    QSettings().setValue(draftKey_, qt(script));
+
+    QSettings settings;
+    settings.setValue(draftKey_, qt(script));
+    hideFromOtherUsers(settings);
 }
 
 } // namespace ui
