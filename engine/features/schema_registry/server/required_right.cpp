@@ -2,7 +2,6 @@
 
 #include "api/acl_text.h"
 #include "io/net/peer_user.h"
-#include "kafka/metadata/topic_names.h"
 
 #include <fmt/format.h>
 
@@ -13,12 +12,11 @@ namespace {
 std::string topic_of_subject(const http::Request& request) {
     const auto subject = request.path_parameters.find("subject");
     if (subject == request.path_parameters.end()) return {};
+    if (subject->second.starts_with(':')) return {}; // The prefix of a context is no part of a topic's name.
 
     for (const std::string_view suffix : {"-key", "-value"}) {
-        if (!subject->second.ends_with(suffix)) continue;
-
-        std::string topic = subject->second.substr(0, subject->second.size() - suffix.size());
-        if (metadata::validate_topic_name(topic)) return topic;
+        if (subject->second.ends_with(suffix))
+            return subject->second.substr(0, subject->second.size() - suffix.size());
     }
     return {};
 }
