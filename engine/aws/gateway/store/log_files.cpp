@@ -43,9 +43,8 @@ base::Result<> LogFiles::create_stream(const std::string& name, base::TimestampM
     if (!all) return all.error();
     if (all->contains(name)) return {};
 
-    if (all->size() >= max_streams)
-        all->erase(
-            std::ranges::min_element(*all, {}, [](const auto& entry) { return entry.second.created; }));
+    const auto creation_time = [](const auto& entry) { return entry.second.created; };
+    if (all->size() >= max_streams) all->erase(std::ranges::min_element(*all, {}, creation_time));
 
     const std::vector<Segment> stored = segments();
     const std::int64_t next_id = stored.empty() ? 0
