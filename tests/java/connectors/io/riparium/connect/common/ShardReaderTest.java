@@ -2,17 +2,21 @@ package io.riparium.connect.common;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.source.SourceRecord;
-import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.junit.jupiter.api.Test;
 
 class ShardReaderTest implements ShardReader.Api {
@@ -20,8 +24,12 @@ class ShardReaderTest implements ShardReader.Api {
     private final List<ShardReader.Shard> shards =
             new ArrayList<>(List.of(shard("d", "b", "c"), shard("b", "a"),
                     shard("c", "a"), shard("a", "expired", null)));
-    private final Map<String, Integer> sizes = Map.of("a", 3, "b", 1, "c", 4, "d", 2);
+    private final Map<String, Integer> sizes = new HashMap<>(Map.of("a", 3, "b", 1, "c", 4, "d", 2));
+    private final StoredOffsets offsets = new StoredOffsets();
+    private Instant now = Instant.parse("2026-05-04T00:00:00Z");
+    private Duration retention = ShardReader.MIN_RETENTION;
     private boolean fails;
+    private boolean hasTrimmed;
 
     private static ShardReader.Shard shard(String id, String... parents) {
         return new ShardReader.Shard(id, Arrays.asList(parents));
@@ -33,12 +41,33 @@ class ShardReaderTest implements ShardReader.Api {
     }
 
     @Override
+    public String label() {
+        return "the stream s";
+    }
+
+    @Override
+    public Map<String, String> partition() {
+        return Map.of("stream", "s");
+    }
+
+    @Override
+    public Map<String, ?> offsetMembers() {
+        return Map.of();
+    }
+
+    @Override
+    public Duration retention() {
+        return retention;
+    }
+
+    @Override
     public Map<String, String> partition(String shard) {
         return Map.of("shard", shard);
     }
 
     @Override
     public String iterator(String shard, String afterSequence) {
+        if (hasTrimmed) return afterSequence == null ? "" + sizes.get(shard) : null;
         return Objects.toString(afterSequence, "0");
     }
 
@@ -46,20 +75,31 @@ class ShardReaderTest implements ShardReader.Api {
     public ShardReader.Batch records(String shard, String iterator) {
         if (fails) throw new RetriableException("expired");
         int next = Integer.parseInt(iterator) + 1;
-        if (next > sizes.get(shard)) return new ShardReader.Batch(List.of(), null, false);
+        if (next > sizes.get(shard))
+            return new ShardReader.Batch(List.of(), shard.equals("d") ? iterator : null, false, 0);
         var record =
                 new SourceRecord(partition(shard), Map.of("sequence", "" + next), "t", null, shard + next);
-        return new ShardReader.Batch(List.of(record), "" + next, false);
+        return new ShardReader.Batch(List.of(record), "" + next, true, now.toEpochMilli());
     }
 
-    private static String read(ShardReader reader, int pages) {
+    private ShardReader start() {
+        return new ShardReader(this, offsets, 0, now.toEpochMilli(), () -> now);
+    }
+
+    private void assertReportsLoss(ShardReader reader) {
+        String message = assertThrows(ConnectException.class, () -> read(reader, 30)).getMessage();
+        assertTrue(message.matches("Records of the stream s may be lost: .* Reset .*"), message);
+    }
+
+    private String read(ShardReader reader, int pages) {
         return Stream.generate(reader::read).limit(pages).flatMap(page -> page.records().stream())
+                .peek(offsets::commit)
                 .map(record -> (String) record.value()).collect(Collectors.joining(" "));
     }
 
     @Test
     void childrenWaitForAllTheirParentsAndAnErrorRepeatsNothing() {
-        var reader = new ShardReader(this, Fixtures.fake(OffsetStorageReader.class, Map.of()), 0);
+        var reader = start();
         assertEquals("a1 a2", read(reader, 2));
         fails = true;
         assertThrows(RetriableException.class, reader::read);
@@ -68,8 +108,54 @@ class ShardReaderTest implements ShardReader.Api {
     }
 
     @Test
-    void aRestartContinuesAfterTheStoredSequences() {
-        var offsets = Fixtures.fake(OffsetStorageReader.class, Map.of("offset", Map.of("sequence", "3")));
-        assertEquals("c4", read(new ShardReader(this, offsets, 0), 30));
+    void aRestartContinuesAfterTheSequencesThatTheFirstReleaseStored() {
+        shards.forEach(shard -> offsets.put(partition(shard.id()), Map.of("sequence", "3")));
+        assertEquals("c4", read(start(), 30));
+        assertEquals("", read(start(), 30));
+    }
+
+    @Test
+    void aStopWithinTheRetentionLosesNothing() {
+        assertEquals("a1 a2", read(start(), 2));
+        now = now.plus(Duration.ofHours(23));
+        assertEquals("a3 b1 c1 c2 c3 c4 d1 d2", read(start(), 30));
+
+        now = now.plus(Duration.ofDays(3));
+        retention = Duration.ofDays(7);
+        sizes.put("d", 3);
+        assertEquals("d3", read(start(), 30));
+    }
+
+    @Test
+    void aLongerStopOrPauseFailsAlthoughTheOldShardsAreGone() {
+        ShardReader paused = start();
+        read(paused, 2);
+        now = now.plus(Duration.ofHours(25));
+        shards.removeIf(shard -> !shard.id().equals("d"));
+        assertReportsLoss(start());
+        assertReportsLoss(paused);
+    }
+
+    @Test
+    void aSequenceThatExpiresEarlyFails() {
+        read(start(), 2);
+        hasTrimmed = true;
+        assertReportsLoss(start());
+    }
+
+    @Test
+    void aQuietStreamOrShardIsNoLoss() {
+        ShardReader reader = start();
+        read(reader, 30);
+        for (int hour = 0; hour < 30; hour++) {
+            now = now.plus(Duration.ofHours(1));
+            read(reader, 1);
+        }
+        sizes.put("d", 3);
+        assertEquals("d3", read(reader, 2));
+
+        shards.remove(0);
+        hasTrimmed = true;
+        assertEquals("", read(start(), 30));
     }
 }

@@ -4,7 +4,9 @@ import io.riparium.connect.common.BaseSourceTask;
 import io.riparium.connect.common.ShardReader;
 import io.riparium.connect.common.SourceReader;
 import io.riparium.connect.common.Topics;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
@@ -44,7 +46,8 @@ public final class DynamoDbSourceTask extends BaseSourceTask {
 
         OffsetStorageReader offsets = context.offsetStorageReader();
         var snapshot =
-                new SnapshotReader(tables, events, limit("dynamodb.snapshot.max.poll.records"), offsets);
+                new SnapshotReader(tables, events, limit("dynamodb.snapshot.max.poll.records"),
+                        table.latestStreamArn(), offsets);
         if (settings.is(MODE, "SNAPSHOT")) return snapshot;
 
         if (table.streamSpecification() == null || !table.streamSpecification().streamEnabled()) {
@@ -56,11 +59,18 @@ public final class DynamoDbSourceTask extends BaseSourceTask {
         var shards = new StreamShards(streams, table.latestStreamArn(), events,
                 limit("dynamodb.cdc.max.poll.records"),
                 () -> hasSnapshot ? snapshot.coveredUntilMs() : 0);
-        var partitions = shards.shards().stream().map(shard -> shards.partition(shard.id())).toList();
-        if (offsets.offsets(partitions).values().stream().anyMatch(Objects::nonNull))
-            snapshot.onStreamResumed();
+        if (hasSnapshot) requireSameStream(shards, offsets.offset(snapshot.partition()));
+        Map<String, Object> offset = offsets.offset(shards.partition());
+        requireSameStream(shards, offset);
 
-        var changes = new ShardReader(shards, offsets, settings.getLong("poll.linger.ms"));
+        var partitions = shards.shards().stream().map(shard -> shards.partition(shard.id())).toList();
+        boolean isResumed =
+                offset != null || offsets.offsets(partitions).values().stream().anyMatch(Objects::nonNull);
+        if (isResumed) snapshot.onStreamResumed();
+
+        long startMs = hasSnapshot && !isResumed ? snapshot.startMs() : System.currentTimeMillis();
+        var changes = new ShardReader(shards, offsets, settings.getLong("poll.linger.ms"), startMs,
+                InstantSource.system());
         return () -> hasSnapshot && !snapshot.isDone() ? snapshot.read() : changes.read();
     }
 
@@ -74,6 +84,14 @@ public final class DynamoDbSourceTask extends BaseSourceTask {
     protected void release() {
         if (tables != null) tables.close();
         if (streams != null) streams.close();
+    }
+
+    private static void requireSameStream(StreamShards shards, Map<String, Object> offset) {
+        if (offset != null && !shards.arn().equals(offset.getOrDefault(StreamShards.ARN, shards.arn()))) {
+            throw new ConnectException(
+                    "Records of " + shards.label() + " may be lost: the table or its stream "
+                            + "was created again. Reset the connector's offsets to start again.");
+        }
     }
 
     private int limit(String key) {

@@ -24,15 +24,19 @@ final class SnapshotReader implements SourceReader {
     private final int limit;
     private final Map<String, String> partition;
     private final long startMs;
+    /** The stream that has the changes since the start, or null. */
+    private final String streamArn;
     private Map<String, AttributeValue> lastKey;
     private boolean hasOffset;
     private boolean isDone;
     private boolean keepsChanges;
 
-    SnapshotReader(DynamoDbClient client, ChangeEvents events, int limit, OffsetStorageReader offsets) {
+    SnapshotReader(DynamoDbClient client, ChangeEvents events, int limit, String streamArn,
+            OffsetStorageReader offsets) {
         this.client = client;
         this.events = events;
         this.limit = limit;
+        this.streamArn = streamArn;
 
         partition = Map.of("table", events.table());
         Map<String, Object> offset = offsets.offset(partition);
@@ -46,6 +50,14 @@ final class SnapshotReader implements SourceReader {
             events.keyNames()
                     .forEach(name -> lastKey.put(name, parseKey(String.valueOf(offset.get("key." + name)))));
         }
+    }
+
+    Map<String, String> partition() {
+        return partition;
+    }
+
+    long startMs() {
+        return startMs;
     }
 
     boolean isDone() {
@@ -80,6 +92,7 @@ final class SnapshotReader implements SourceReader {
         for (Map<String, AttributeValue> item : page.items()) {
             boolean isLast = isDone && records.size() + 1 == page.items().size();
             Map<String, Object> offset = new HashMap<>(Map.of("start_ms", startMs, "done", isLast));
+            if (streamArn != null) offset.put(StreamShards.ARN, streamArn);
             if (keepsChanges) offset.put("keeps_changes", true);
             events.keyNames().forEach(name -> offset.put("key." + name, formatKey(item.get(name))));
 

@@ -1,6 +1,7 @@
 package io.riparium.connect.dynamodb;
 
 import io.riparium.connect.common.ShardReader;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -8,7 +9,6 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
-import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.services.dynamodb.model.Record;
 import software.amazon.awssdk.services.dynamodb.model.ShardIteratorType;
 import software.amazon.awssdk.services.dynamodb.model.StreamStatus;
@@ -20,7 +20,29 @@ record StreamShards(DynamoDbStreamsClient client, String arn, ChangeEvents event
         LongSupplier startMs)
         implements
             ShardReader.Api {
+    /** The member of an offset that names the stream. A table gets a new one when it is enabled again. */
+    static final String ARN = "stream_arn";
     private static final int MAX_LIMIT = 1000;
+
+    @Override
+    public String label() {
+        return "the stream of the table " + events.table();
+    }
+
+    @Override
+    public Map<String, String> partition() {
+        return Map.of("changes", events.table());
+    }
+
+    @Override
+    public Map<String, ?> offsetMembers() {
+        return Map.of(ARN, arn);
+    }
+
+    @Override
+    public Duration retention() {
+        return ShardReader.MIN_RETENTION;
+    }
 
     @Override
     public List<ShardReader.Shard> shards() {
@@ -60,13 +82,8 @@ record StreamShards(DynamoDbStreamsClient client, String arn, ChangeEvents event
                             .sequenceNumber(afterSequence))
                     .shardIterator();
         } catch (TrimmedDataAccessException e) {
-            // This is normal for a shard that was read to its end a day ago, so it must not fail the task.
             if (afterSequence == null) throw e;
-            LoggerFactory.getLogger(StreamShards.class)
-                    .warn("The offset in {} of the table {} has expired. If the "
-                            + "connector was stopped for over 24 hours, reset its offsets.", shard,
-                            events.table());
-            return iterator(shard, null);
+            return null;
         }
     }
 
@@ -78,7 +95,11 @@ record StreamShards(DynamoDbStreamsClient client, String arn, ChangeEvents event
                 .filter(record -> record.dynamodb().approximateCreationDateTime().toEpochMilli() >= startMs
                         .getAsLong())
                 .map(record -> convert(shard, record)).toList();
-        return new ShardReader.Batch(records, page.nextShardIterator(), !page.records().isEmpty());
+        long lastTimeMs = page.records().stream()
+                .mapToLong(record -> record.dynamodb().approximateCreationDateTime().toEpochMilli()).max()
+                .orElse(0);
+        return new ShardReader.Batch(records, page.nextShardIterator(), !page.records().isEmpty(),
+                lastTimeMs);
     }
 
     private SourceRecord convert(String shard, Record record) {

@@ -2,12 +2,14 @@ package io.riparium.connect.kinesis;
 
 import io.riparium.connect.common.Settings;
 import io.riparium.connect.common.ShardReader;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
@@ -36,10 +38,32 @@ final class KinesisShards implements ShardReader.Api {
             case "at_timestamp" -> settings.getLong("kinesis.shard.timestamp.ms");
             default -> 0;
         };
-        startMs = offsets.offsets(shards().stream().map(shard -> partition(shard.id())).toList()).values()
-                .stream()
+        var partitions =
+                Stream.concat(Stream.of(partition()), shards().stream().map(shard -> partition(shard.id())));
+        startMs = offsets.offsets(partitions.toList()).values().stream()
                 .filter(offset -> offset != null && offset.get(START) instanceof Number)
                 .mapToLong(offset -> ((Number) offset.get(START)).longValue()).min().orElse(configuredMs);
+    }
+
+    @Override
+    public String label() {
+        return "the stream " + stream;
+    }
+
+    @Override
+    public Map<String, String> partition() {
+        return Map.of("stream", stream);
+    }
+
+    @Override
+    public Map<String, ?> offsetMembers() {
+        return Map.of(START, startMs);
+    }
+
+    @Override
+    public Duration retention() {
+        return Duration.ofHours(client.describeStreamSummary(request -> request.streamName(stream))
+                .streamDescriptionSummary().retentionPeriodHours());
     }
 
     @Override
@@ -83,13 +107,15 @@ final class KinesisShards implements ShardReader.Api {
     public ShardReader.Batch records(String shard, String iterator) {
         int limit = settings.getInt("kinesis.record.limit");
         var page = client.getRecords(request -> request.shardIterator(iterator).limit(limit));
-        return new ShardReader.Batch(page.records().stream().map(record -> convert(shard, record)).toList(),
-                page.nextShardIterator(), Objects.requireNonNullElse(page.millisBehindLatest(), 0L) > 0);
+        List<SourceRecord> records = page.records().stream().map(record -> convert(shard, record)).toList();
+        return new ShardReader.Batch(records, page.nextShardIterator(),
+                Objects.requireNonNullElse(page.millisBehindLatest(), 0L) > 0,
+                records.stream().mapToLong(SourceRecord::timestamp).max().orElse(0));
     }
 
     private SourceRecord convert(String shard, Record record) {
         SourceRecord result = new SourceRecord(partition(shard),
-                Map.of(ShardReader.SEQUENCE, record.sequenceNumber(), START, startMs),
+                Map.of(ShardReader.SEQUENCE, record.sequenceNumber()),
                 settings.getString("kafka.topic"),
                 null, Schema.OPTIONAL_STRING_SCHEMA, record.partitionKey(), Schema.BYTES_SCHEMA,
                 record.data().asByteArray(), record.approximateArrivalTimestamp().toEpochMilli());

@@ -3,6 +3,7 @@ package io.riparium.connect.kinesis;
 import io.riparium.connect.common.BaseSourceTask;
 import io.riparium.connect.common.ShardReader;
 import io.riparium.connect.common.SourceReader;
+import java.time.InstantSource;
 import java.util.List;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -34,7 +35,8 @@ public final class KinesisSourceTask extends BaseSourceTask {
     protected SourceReader open(String stream) {
         OffsetStorageReader offsets = context.offsetStorageReader();
         return new ShardReader(new KinesisShards(client, settings, offsets), offsets,
-                settings.getLong("kinesis.empty.records.backoff.ms"));
+                settings.getLong("kinesis.empty.records.backoff.ms"), System.currentTimeMillis(),
+                InstantSource.system());
     }
 
     @Override
