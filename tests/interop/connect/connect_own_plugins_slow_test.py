@@ -606,12 +606,27 @@ class OwnConnectors(OwnConnectorsCase):
             events[3:], [('u', '{"id":1}', '{"id":1,"lines":[{"n":100},["a"]]}'), ('d', '{"id":2}', None)]
         )
 
-    def test_cloudwatch_source_resumes_within_a_millisecond_and_finds_new_streams(self):
-        def put(stream, messages):
+        # An offset that is 25 hours old stands for a long stop.
+        self.server.rest('PUT', '/connectors/carts/stop')
+        self.eventually(lambda: not self.tasks('carts'))
+        offsets = self.server.rest('GET', '/connectors/carts/offsets')
+        (changes,) = (each['offset'] for each in offsets['offsets'] if 'changes' in each['partition'])
+        changes['read_until_ms'] -= 25 * 3_600_000
+        self.eventually(
+            lambda: 'error_code' not in self.server.rest('PATCH', '/connectors/carts/offsets', offsets)
+        )
+        self.restart('carts')
+        self.assertIn('Records of the stream of the table carts may be lost', self.failure('carts'))
+
+        self.restart('carts', reset=True)
+        self.assertEqual([event['op'] for event in self.consume('carts', 7)[5:]], ['r', 'r'])
+
+    def test_cloudwatch_source_resumes_within_a_millisecond_and_finds_late_events_and_new_streams(self):
+        def put(stream, messages, age_ms=0):
             logs.put_log_events(
                 logGroupName='shop/app',
                 logStreamName=stream,
-                logEvents=[{'timestamp': now, 'message': each} for each in messages],
+                logEvents=[{'timestamp': now - age_ms, 'message': each} for each in messages],
             )
 
         logs, now = self.account.client('logs'), time.time_ns() // 10**6
@@ -627,6 +642,8 @@ class OwnConnectors(OwnConnectorsCase):
         self.restart('logs')
         put('one', 'c')
         self.assertEqual(self.consume('shop_app.one', 3), list('abc'))
+        put('one', 'x', age_ms=3_600_000)
+        self.assertEqual(self.consume('shop_app.one', 4), list('abcx'))
         logs.create_log_stream(logGroupName='shop/app', logStreamName='two')
         put('two', 'd')
         self.assertEqual(self.consume('shop_app.two', 1), ['d'])
