@@ -2,7 +2,9 @@
 reading.
 """
 
+import collections
 import concurrent.futures
+import contextlib
 import json
 import os
 import shutil
@@ -130,6 +132,23 @@ class SqlServerTest(unittest.TestCase):
                 'ended queries are cleaned up',
             )
 
+    def committed(self, group):
+        """Returns the sum of the group's offsets for each topic, as a set."""
+        sums = collections.Counter()
+        with contextlib.closing(
+            confluent_kafka.Consumer({'bootstrap.servers': self.server.bootstrap, 'group.id': group})
+        ) as consumer:
+            partitions = [
+                confluent_kafka.TopicPartition(name, number)
+                for name, topic in consumer.list_topics(timeout=60).topics.items()
+                for number in topic.partitions
+                if name == self.topic or name.startswith(group)
+            ]
+            for partition in consumer.committed(partitions, timeout=60):
+                if partition.offset > 0:
+                    sums[partition.topic] += partition.offset
+        return set(sums.values())
+
     def delete_group(self, group):
         """Has the effect of offsets.retention.minutes."""
         eventually(
@@ -138,29 +157,31 @@ class SqlServerTest(unittest.TestCase):
         )
         ctl_output(self.data_dir, 'group', 'delete', '--yes', group)
 
-    def test_expired_offsets_repeat_no_rows(self):
+    def test_expired_offsets_repeat_no_rows_after_a_kill(self):
         with self.sql_server() as sql:
             sql.execute(self.events)
-            query = start_query(sql, COUNTS, {'processing.guarantee': 'exactly_once_v2'})
-            self.produce(self.topic, ['{"v": 1}'] * 2)
-            await_rows(sql, 'counts', [['k', 2]])
+            queries = [
+                start_query(sql, COUNTS, {'processing.guarantee': 'exactly_once_v2'}),
+                start_query(sql, 'CREATE STREAM copy AS SELECT * FROM events;'),
+                start_query(sql, 'CREATE TABLE by_value AS SELECT v, COUNT(*) AS n FROM events GROUP BY v;'),
+            ]
+            groups = [sql.queries()[query]['applicationId'] for query in queries]
+            self.produce(self.topic, ['{"v": 1}'] * 5)
+            await_rows(sql, 'by_value', [[1, 5]])
+            for group in groups:
+                eventually(lambda group=group: self.committed(group) == {5}, 'a commit of each input')
 
-            group = sql.queries()[query]['applicationId']
-            eventually(
-                lambda: f'{group}-offset-backup-topic' in self.admin.list_topics(timeout=60).topics,
-                'a backup',
-            )
-            self.produce(self.topic, ['{"v": 1}'] * 3)
-            with sql.query(f"PRINT '{group}-offset-backup-topic' FROM BEGINNING;") as backups:
-                next(row for row in backups if '"offset":5' in row[4])
-
-            sql.stop()
-            self.delete_group(group)
+            sql.kill()
+            for group in groups:
+                self.delete_group(group)
             self.produce(self.topic, ['{"v": 1}'])
 
             sql.start()
-            await_commit(sql, query, 6)
+            for group in groups:
+                eventually(lambda group=group: self.committed(group) == {6}, 'the next commit')
             self.assertEqual(sql.rows('SELECT * FROM counts;'), [['k', 6]])
+            self.assertEqual(sql.rows('SELECT * FROM copy;'), [['k', 1]] * 6)
+            self.assertEqual(sql.rows('SELECT * FROM by_value;'), [[1, 6]])
 
     def test_recreated_topic_is_read_from_its_beginning(self):
         with self.sql_server() as sql:

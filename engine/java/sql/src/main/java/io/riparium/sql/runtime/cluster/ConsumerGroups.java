@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
@@ -36,12 +35,9 @@ public final class ConsumerGroups {
         return groups;
     }
 
-    /** Stable offsets are those after all open transactions, for which the call then waits. */
-    public Map<TopicPartition, OffsetAndMetadata> committed(String group, boolean stable) {
-        ListConsumerGroupOffsetsOptions options = new ListConsumerGroupOffsetsOptions().requireStable(stable);
-        Map<TopicPartition, OffsetAndMetadata> offsets =
-                new HashMap<>(Threads.await(
-                        admin.listConsumerGroupOffsets(group, options).partitionsToOffsetAndMetadata()));
+    public Map<TopicPartition, OffsetAndMetadata> committed(String group) {
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>(
+                Threads.await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata()));
         offsets.values().removeIf(Objects::isNull);
         return offsets;
     }

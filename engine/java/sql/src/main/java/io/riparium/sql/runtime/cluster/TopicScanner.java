@@ -48,6 +48,12 @@ public final class TopicScanner implements AutoCloseable {
                 .forEach((partition, end) -> consumer.seek(partition, Math.max(0, end - count)));
     }
 
+    /** Whether these offsets are readable. With read_committed, an open transaction hides later ones. */
+    public boolean canReach(Map<TopicPartition, Long> offsets) {
+        Map<TopicPartition, Long> ends = consumer.endOffsets(offsets.keySet());
+        return offsets.entrySet().stream().allMatch(offset -> ends.get(offset.getKey()) >= offset.getValue());
+    }
+
     /** Partitions that are added meanwhile are read from their beginning. */
     public void follow(BooleanSupplier done, Consumer<ConsumerRecord<byte[], byte[]>> callback) {
         String topic = partitions.get(0).topic();

@@ -86,7 +86,7 @@ public final class DiagnosticsReport {
                 .flatMap(topic -> topics.partitions(topic).stream()).toList();
 
         Map<TopicPartition, OffsetAndMetadata> committed =
-                cluster.groups().committed(query.application().id(), false);
+                cluster.groups().committed(query.application().id());
         Map<TopicPartition, Long> logStarts = topics.offsets(partitions, OffsetSpec.earliest());
         Map<TopicPartition, Long> ends = topics.offsets(partitions, OffsetSpec.latest());
 

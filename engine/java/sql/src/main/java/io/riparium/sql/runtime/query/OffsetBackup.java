@@ -5,13 +5,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.riparium.sql.runtime.cluster.KafkaCluster;
 import io.riparium.sql.runtime.cluster.TopicScanner;
 import io.riparium.sql.runtime.common.Json;
-import io.riparium.sql.runtime.common.ServerException;
 import io.riparium.sql.runtime.common.Threads;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -24,9 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies a query's committed offsets to a compacted topic. Kafka deletes the offsets of an idle group
- * (KIP-211), but not the query's state or output, so the query would process its input twice. The backup also
- * has the IDs of the source topics, which committed offsets lack. One thread at a time; the methods block.
+ * Restores a query's offsets. Kafka deletes the offsets of an idle group (KIP-211), but not the query's state
+ * or output, so the query would process its input twice. The backup is a record with the IDs of the source
+ * topics, which committed offsets lack, and with the offsets at which {@link OffsetCommits} takes over. One
+ * thread at a time; the methods block.
  */
 final class OffsetBackup {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetBackup.class);
@@ -34,9 +35,6 @@ final class OffsetBackup {
     private final KafkaCluster cluster;
     private final String group;
     private final NewTopic topic;
-    private Map<TopicPartition, OffsetAndMetadata> saved = Map.of();
-    /** The source topics that the group's offsets belong to. */
-    private Map<String, Uuid> sourceIds = Map.of();
 
     OffsetBackup(KafkaCluster cluster, String applicationId, int replicas) {
         this.cluster = cluster;
@@ -47,88 +45,75 @@ final class OffsetBackup {
     }
 
     /**
-     * Gives a group without offsets those of the backup, or the start offsets if the query has never run.
-     * Then it rewinds the re-created topics, since the query may have committed an offset of the old topic to
-     * the new one.
+     * Gives a group without offsets the last ones that it committed, or the start offsets if the query has
+     * never run. Then it rewinds the re-created topics, since the query may have committed an offset of the
+     * old topic to the new one. Returns where the next instance must copy its commits.
      */
-    void restore(Map<TopicPartition, OffsetAndMetadata> startOffsets, Map<String, Uuid> presentIds) {
+    OffsetCommits restore(Map<TopicPartition, OffsetAndMetadata> startOffsets, Map<String, Uuid> presentIds) {
         Optional<JsonNode> backup = readLast();
-        Map<TopicPartition, OffsetAndMetadata> offsets = cluster.groups().committed(group, false);
+        List<String> recreated = presentIds.keySet().stream()
+                .filter(name -> backup.isPresent() && isRecreated(backup.get(), name, presentIds.get(name)))
+                .toList();
+        Map<TopicPartition, OffsetAndMetadata> offsets = cluster.groups().committed(group);
+
+        OffsetCommits commits = new OffsetCommits(cluster, group, presentIds);
+        boolean hasCommits = commits.hasTopic();
+        Map<TopicPartition, JsonNode> entries = backup.map(OffsetBackup::entries).orElseGet(HashMap::new);
+        if (hasCommits && (offsets.isEmpty() || !recreated.isEmpty())) {
+            entries.putAll(commits.read());
+        }
+
         if (offsets.isEmpty()) {
-            offsets.putAll(backup.map(this::decode).orElse(startOffsets));
+            offsets.putAll(backup.isEmpty() ? startOffsets : Map.of());
+            offsets.putAll(decode(entries));
             cluster.groups().initialize(group, offsets);
         }
 
-        Map<TopicPartition, OffsetAndMetadata> beginnings = new HashMap<>();
-        presentIds.forEach((name, id) -> {
-            Uuid previous = backup.map(json -> json.path(name).path("id").textValue()).map(Uuid::fromString)
-                    .orElse(id);
-            if (!previous.equals(id) && !previous.equals(Uuid.ZERO_UUID)) {
-                LOG.warn("The topic {} was deleted and created again. {} reads it from its beginning.", name,
-                        group);
-                offsets.keySet().removeIf(partition -> partition.topic().equals(name));
-                cluster.topics().partitions(name)
-                        .forEach(partition -> beginnings.put(partition, new OffsetAndMetadata(0)));
-
-                // The query keeps its windows, so it must keep their stream time.
-                for (JsonNode entry : backup.get().path(name).path("offsets")) {
-                    beginnings.replace(new TopicPartition(name, entry.path("partition").asInt()),
-                            new OffsetAndMetadata(0, entry.path("metadata").asText()));
-                }
-            }
-        });
-
-        if (!beginnings.isEmpty()) {
-            cluster.groups().reset(group, beginnings);
+        if (!recreated.isEmpty()) {
+            offsets.keySet().removeIf(partition -> recreated.contains(partition.topic()));
+            cluster.groups().reset(group, beginnings(recreated, entries));
         }
 
         // The IDs are durable before the query reads, and only after the rewind. So it is neither lost nor
         // repeated.
-        sourceIds = presentIds;
-        if (backup.isEmpty() || !beginnings.isEmpty()) {
-            write(offsets);
+        if (backup.isEmpty() || !recreated.isEmpty() || !hasCommits) {
+            write(offsets, presentIds);
+            commits.createTopic(topic.replicationFactor());
         }
+        return commits;
     }
 
-    /** Returns whether it wrote a backup. A failure is only logged. */
-    boolean save() {
-        try {
-            Map<TopicPartition, OffsetAndMetadata> offsets = cluster.groups().committed(group, true);
-            if (offsets.isEmpty() || offsets.equals(saved) || !hasCurrentIds()) {
-                return false;
+    /** Kafka Streams keeps the stream time in an offset's metadata. */
+    static ObjectNode entry(TopicPartition partition, OffsetAndMetadata offset) {
+        return Json.object().put("partition", partition.partition()).put("offset", offset.offset())
+                .put("leaderEpoch", offset.leaderEpoch().orElse(-1)).put("metadata", offset.metadata());
+    }
+
+    private static boolean isRecreated(JsonNode backup, String name, Uuid id) {
+        Uuid previous = Uuid.fromString(backup.path(name).path("id").asText(id.toString()));
+        return !previous.equals(id) && !previous.equals(Uuid.ZERO_UUID);
+    }
+
+    private Map<TopicPartition, OffsetAndMetadata> beginnings(List<String> recreated,
+            Map<TopicPartition, JsonNode> entries) {
+        Map<TopicPartition, OffsetAndMetadata> beginnings = new HashMap<>();
+        for (String name : recreated) {
+            LOG.warn("The topic {} was deleted and created again. {} reads it from its beginning.", name,
+                    group);
+
+            // The query keeps its windows, so it must keep their stream time.
+            for (TopicPartition partition : cluster.topics().partitions(name)) {
+                String metadata = entries.getOrDefault(partition, Json.object()).path("metadata").asText();
+                beginnings.put(partition, new OffsetAndMetadata(0, metadata));
             }
-
-            write(offsets);
-            return true;
-        } catch (RuntimeException e) {
-            LOG.warn("Cannot back up the offsets of {}. {}", group, ServerException.describe(e));
-            return false;
         }
+        return beginnings;
     }
 
-    /**
-     * Checks again after a write, which may have replaced the newer backup of a server that is stopping too.
-     */
-    void saveFinal() {
-        if (save()) {
-            save();
-        }
-    }
-
-    /**
-     * False before restore(), and after a source was created again, whose new ID another server may have
-     * saved.
-     */
-    private boolean hasCurrentIds() {
-        return !sourceIds.isEmpty() && cluster.topics().describe(sourceIds.keySet()).values().stream()
-                .allMatch(source -> source.topicId().equals(sourceIds.get(source.name())));
-    }
-
-    private void write(Map<TopicPartition, OffsetAndMetadata> offsets) {
+    private void write(Map<TopicPartition, OffsetAndMetadata> offsets, Map<String, Uuid> sourceIds) {
         cluster.topics().createIfMissing(topic);
-        Threads.await(
-                cluster.send(new ProducerRecord<>(topic.name(), 0, Utils.utf8(group), encode(offsets))));
-        saved = offsets;
+        Threads.await(cluster
+                .send(new ProducerRecord<>(topic.name(), 0, Utils.utf8(group), encode(offsets, sourceIds))));
     }
 
     private Optional<JsonNode> readLast() {
@@ -142,41 +127,49 @@ final class OffsetBackup {
         return backups.stream().findFirst();
     }
 
-    /** Kafka Streams keeps the stream time in an offset's metadata. */
-    private byte[] encode(Map<TopicPartition, OffsetAndMetadata> offsets) {
+    private byte[] encode(Map<TopicPartition, OffsetAndMetadata> offsets, Map<String, Uuid> sourceIds) {
         ObjectNode backup = Json.object();
         offsets.forEach((partition, offset) -> backup.withObjectProperty(partition.topic())
-                .withArrayProperty("offsets")
-                .addObject().put("partition", partition.partition()).put("offset", offset.offset())
-                .put("leaderEpoch", offset.leaderEpoch().orElse(-1)).put("metadata", offset.metadata()));
-        describeTopics(backup).forEach(
+                .withArrayProperty("offsets").add(entry(partition, offset)));
+        describeTopics(offsets.keySet()).forEach(
                 (name, input) -> backup.withObjectProperty(name).put("id", input.topicId().toString()));
         sourceIds.forEach((name, id) -> backup.withObjectProperty(name).put("id", id.toString()));
         return Utils.utf8(backup.toString());
+    }
+
+    /** Returns the backup's entries, each with the ID of its topic. */
+    private static Map<TopicPartition, JsonNode> entries(JsonNode backup) {
+        Map<TopicPartition, JsonNode> entries = new HashMap<>();
+        for (Map.Entry<String, JsonNode> input : backup.properties()) {
+            for (JsonNode entry : input.getValue().path("offsets")) {
+                entries.put(new TopicPartition(input.getKey(), entry.path("partition").asInt()),
+                        entry.<ObjectNode>deepCopy().put("id", input.getValue().path("id").asText()));
+            }
+        }
+        return entries;
     }
 
     /**
      * Leaves out the topics that were deleted and created again, so that the query reads them from the
      * beginning.
      */
-    private Map<TopicPartition, OffsetAndMetadata> decode(JsonNode backup) {
+    private Map<TopicPartition, OffsetAndMetadata> decode(Map<TopicPartition, JsonNode> entries) {
+        Map<String, TopicDescription> inputs = describeTopics(entries.keySet());
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        describeTopics(backup).forEach((name, input) -> {
-            if (input.topicId().toString().equals(backup.get(name).path("id").asText())) {
-                for (JsonNode entry : backup.get(name).path("offsets")) {
-                    Optional<Integer> epoch =
-                            Optional.of(entry.path("leaderEpoch").asInt(-1)).filter(value -> value >= 0);
-                    offsets.put(new TopicPartition(name, entry.path("partition").asInt()),
-                            new OffsetAndMetadata(entry.path("offset").asLong(), epoch,
-                                    entry.path("metadata").asText()));
-                }
+        entries.forEach((partition, entry) -> {
+            TopicDescription input = inputs.get(partition.topic());
+            if (input != null && input.topicId().toString().equals(entry.path("id").asText())) {
+                Optional<Integer> epoch =
+                        Optional.of(entry.path("leaderEpoch").asInt(-1)).filter(value -> value >= 0);
+                offsets.put(partition, new OffsetAndMetadata(entry.path("offset").asLong(), epoch,
+                        entry.path("metadata").asText()));
             }
         });
 
         return offsets;
     }
 
-    private Map<String, TopicDescription> describeTopics(JsonNode backup) {
-        return cluster.topics().describe(backup.properties().stream().map(Map.Entry::getKey).toList());
+    private Map<String, TopicDescription> describeTopics(Set<TopicPartition> partitions) {
+        return cluster.topics().describe(partitions.stream().map(TopicPartition::topic).distinct().toList());
     }
 }

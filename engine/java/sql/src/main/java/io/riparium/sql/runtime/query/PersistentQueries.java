@@ -59,7 +59,7 @@ public final class PersistentQueries {
     public synchronized CompletableFuture<Void> close() {
         closed = true;
         return CompletableFuture.allOf(
-                supervisors.values().stream().map(QuerySupervisor::suspend)
+                supervisors.values().stream().map(QuerySupervisor::stop)
                         .toArray(CompletableFuture[]::new));
     }
 

@@ -23,7 +23,7 @@ record PushQuery(QueryDefinition definition, StreamsApplication application) imp
                 LiveSourceTopics topics = LiveSourceTopics.inMemory(context.cluster());
                 application
                         .create(context.streams().push(application.id(), definition.properties()), Map.of(),
-                                topics,
+                                topics, null,
                                 config -> QueryTopology.push(definition.plan(), context.serdes(),
                                         application.diagnostics(), config, topics,
                                         callback),

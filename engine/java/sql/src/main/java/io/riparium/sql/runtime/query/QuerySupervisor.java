@@ -29,7 +29,6 @@ final class QuerySupervisor implements RunningQuery {
     private static final long MAX_BACKOFF_SECONDS = 30;
     /** A failure stays visible until the query has run for this long, so that the state does not flap. */
     private static final long RECOVERY_SECONDS = 10;
-    private static final long BACKUP_PERIOD_SECONDS = 10;
     private static final long SOURCE_CHECK_SECONDS = 5;
     private static final long FIRST_TRIM_SECONDS = 5;
     private static final long TRIM_PERIOD_SECONDS = 300;
@@ -70,11 +69,6 @@ final class QuerySupervisor implements RunningQuery {
             long run = generation.incrementAndGet();
             schedule(run, inCrashLoop ? CRASH_LOOP_DELAY_SECONDS : 0, () -> start(run));
         }
-    }
-
-    /** Stops a query that will continue when the server starts again. */
-    CompletableFuture<Void> suspend() {
-        return stop().thenRunAsync(offsets::saveFinal, executor);
     }
 
     CompletableFuture<Void> stop() {
@@ -118,7 +112,7 @@ final class QuerySupervisor implements RunningQuery {
             Map<String, Topics.Identity> sources = describeSources(query);
             Map<String, Uuid> ids = new HashMap<>();
             sources.forEach((name, source) -> ids.put(name, source.id()));
-            offsets.restore(query.startOffsets(), ids);
+            OffsetCommits commits = offsets.restore(query.startOffsets(), ids);
 
             WindowChangelogs changelogs =
                     new WindowChangelogs(context.cluster(), application.id(), query.plan());
@@ -128,6 +122,7 @@ final class QuerySupervisor implements RunningQuery {
 
             KafkaStreams streams = application.create(
                     context.streams().persistent(application.id(), query.properties()), ids, topics,
+                    commits,
                     config -> QueryTopology.persistent(query.plan(), context.serdes(),
                             application.diagnostics(), config, topics, query.stateVersion(),
                             context.sinkConfig(query.plan())),
@@ -135,7 +130,6 @@ final class QuerySupervisor implements RunningQuery {
             streams.setStateListener((state, previous) -> onStateChange(run, state));
             streams.start();
 
-            repeat(run, 0, BACKUP_PERIOD_SECONDS, offsets::save);
             repeat(run, SOURCE_CHECK_SECONDS, SOURCE_CHECK_SECONDS, () -> {
                 // A consumer may not look at its topics again for five minutes (metadata.max.age.ms).
                 if (!describeSources(query).equals(sources) && generation.compareAndSet(run, run + 1)) {
@@ -186,10 +180,7 @@ final class QuerySupervisor implements RunningQuery {
             refused = true;
             failure = new Failure(System.currentTimeMillis(), "The query has stopped. " + message);
             LOG.error("The query {} has stopped. {}", definition.id(), message);
-            schedule(run + 1, 0, () -> {
-                application.stop();
-                offsets.saveFinal();
-            });
+            schedule(run + 1, 0, application::stop);
         }
     }
 

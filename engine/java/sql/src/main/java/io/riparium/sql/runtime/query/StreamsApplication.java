@@ -76,14 +76,17 @@ public final class StreamsApplication {
         this.paused = paused;
     }
 
-    /** Creates an instance, which the caller starts. After a failure the caller must call stop(). */
+    /**
+     * Creates an instance, which the caller starts. After a failure the caller must call stop(). A push query
+     * copies no commits, and passes null.
+     */
     KafkaStreams create(Map<String, Object> properties, Map<String, Uuid> sourceIds, LiveSourceTopics topics,
-            Function<StreamsConfig, Topology> builder,
+            OffsetCommits commits, Function<StreamsConfig, Topology> builder,
             Consumer<Throwable> onFailure) {
         properties.putAll(diagnostics.streamsConfig());
         StreamsConfig config = new StreamsConfig(properties);
         streams = new KafkaStreams(builder.apply(config), config,
-                PausableConsumer.supplier(this::isPaused, sourceIds, topics::countPoll));
+                PausableConsumer.supplier(this::isPaused, sourceIds, topics::countPoll, commits));
 
         streams.setUncaughtExceptionHandler(error -> {
             diagnostics.log(() -> ProcessingError.of(Type.STREAMS_THREAD, ServerException.describe(error),
