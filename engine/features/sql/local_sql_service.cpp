@@ -114,6 +114,12 @@ ServerConfig LocalSqlService::make_config(const kafka_connect::KafkaAccess& acce
     const std::string certificates = access.identity_pem.substr(key.size());
     config.add_tls("", access.trusted_pem, certificates, key);
 
+    // RocksDB would write the queries' rows to the disk in clear text.
+    if (cluster_.row.security.at_rest) {
+        config.properties["ksql.streams.dsl.store.suppliers.class"] =
+            "org.apache.kafka.streams.state.BuiltInDslStoreSuppliers$InMemoryDslStoreSuppliers";
+    }
+
     config.properties.emplace("ksql.connect.url", "http://" + connect_relay_->endpoint().text());
     for (const char* part : {"topic", "stream"})
         config.properties.emplace(fmt::format("ksql.logging.processing.{}.auto.create", part), "true");

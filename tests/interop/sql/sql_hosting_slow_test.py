@@ -86,6 +86,19 @@ class SqlHosting(unittest.TestCase):
         cluster.ctl('sql', 'disable')
         self.assertEqual(cluster.servers(), [])
 
+    def test_an_encrypted_cluster_keeps_the_state_of_queries_off_the_disk(self):
+        arguments = '--data-dir', str(self.folder / 'data'), '--master-key', str(self.folder / 'key')
+        for total in 1, 2:
+            with SqlCluster('--preset', 'single', *arguments) as cluster:
+                if total == 1:
+                    cluster.execute(TOTALS.format('JSON'))
+                    cluster.execute('CREATE TABLE copy AS SELECT * FROM totals;')
+                sell(cluster, 1, total=total)
+                eventually(
+                    lambda total=total: cluster.rows('SELECT total FROM copy;') == [[total]], 'the copy'
+                )
+                self.assertEqual(list(cluster.server_folder().glob('state/*/*/rocksdb')), [])
+
     def test_state_follows_a_restored_folder_and_ends_with_a_killed_riparium(self):
         data, backup = self.folder / 'data', self.folder / 'backup'
         with SqlCluster('--preset', 'single', '--data-dir', str(data)) as cluster:

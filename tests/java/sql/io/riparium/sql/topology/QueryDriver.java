@@ -1,5 +1,7 @@
 package io.riparium.sql.topology;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import io.riparium.sql.plan.QueryPlan;
 import io.riparium.sql.plan.Step;
 import java.io.IOException;
@@ -61,6 +63,12 @@ final class QueryDriver implements AutoCloseable, TableReader.StoreProvider {
                         stateVersion, sinkConfig)
                 : QueryTopology.push(plan, SqlDriver.SERDES, diagnostics, config, topics, output);
         driver = new TopologyTestDriver(topology, properties);
+
+        // An encrypted cluster relies on this for every kind of query.
+        if (!overrides.containsKey("default.dsl.store")) {
+            driver.getAllStateStores()
+                    .forEach((name, store) -> assertFalse(store.persistent(), name + " is on the disk"));
+        }
     }
 
     /** Processes the record if the query reads its topic, and returns what the query writes. */

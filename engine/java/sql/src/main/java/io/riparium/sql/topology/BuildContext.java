@@ -7,6 +7,8 @@ import io.riparium.sql.plan.Planner;
 import io.riparium.sql.plan.QueryPlan;
 import io.riparium.sql.types.Row;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -14,8 +16,10 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
+import org.apache.kafka.streams.DslStoreFormat;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.TopologyConfig;
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.KTable;
@@ -25,6 +29,9 @@ import org.apache.kafka.streams.kstream.Repartitioned;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.api.ContextualProcessor;
 import org.apache.kafka.streams.processor.api.Record;
+import org.apache.kafka.streams.state.DslKeyValueParams;
+import org.apache.kafka.streams.state.DslStoreSuppliers;
+import org.apache.kafka.streams.state.KeyValueBytesStoreSupplier;
 import org.apache.kafka.streams.state.KeyValueStore;
 
 /** What the parts of one topology share: serdes, the settings of stores and the diagnostics. */
@@ -48,6 +55,8 @@ final class BuildContext {
     final Serde<Row> values;
     final Placement placement;
 
+    private final DslStoreSuppliers storeSuppliers;
+    private final Map<String, String> storesByProcessor = new HashMap<>();
     private final boolean cached;
     private final long windowRetentionMs;
 
@@ -60,6 +69,9 @@ final class BuildContext {
                 String.valueOf(config.originals().get(QueryDiagnostics.FAIL_ON_PRODUCTION_ERROR)));
         windowRetentionMs = WindowExpirer.retentionMs(plan);
         builder = new StreamsBuilder(new TopologyConfig(config));
+        storeSuppliers =
+                config.getConfiguredInstance(StreamsConfig.DSL_STORE_SUPPLIERS_CLASS_CONFIG,
+                        DslStoreSuppliers.class);
         cached = number(config, 0, StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG,
                 "cache.max.bytes.buffering") > 0;
 
@@ -70,6 +82,17 @@ final class BuildContext {
         maxValueSize = maxRecordSize - maxRecordSize / 8;
         values = bounded(maxValueSize);
         placement = new Placement(this, plan, topics, stateVersion);
+    }
+
+    /** Gives a processor the store of a later step, which the DSL cannot do. */
+    void connectLater(String processor, String store) {
+        storesByProcessor.put(processor, store);
+    }
+
+    Topology build() {
+        Topology topology = builder.build();
+        storesByProcessor.forEach(topology::connectProcessorAndStateStores);
+        return topology;
     }
 
     static int recordLimit(int maxRequestSize, long maxMessageBytes) {
@@ -96,6 +119,11 @@ final class BuildContext {
                 Materialized.<Row, Row, S>as(name).withKeySerde(keys(window)).withValueSerde(values);
         store = cached ? store : store.withCachingDisabled();
         return durable ? store : store.withLoggingDisabled();
+    }
+
+    /** Returns a store for a processor. Like the DSL's stores, it must stay off the disk if so configured. */
+    KeyValueBytesStoreSupplier keyValueStore(String name) {
+        return storeSuppliers.keyValueStore(new DslKeyValueParams(name, DslStoreFormat.PLAIN));
     }
 
     KTable<Row, Row> table(KStream<Row, Row> changes, String name, KeyWindow window) {

@@ -39,7 +39,7 @@ final class LatestRow extends ContextualFixedKeyProcessor<Row, Row, Row> {
             UnaryOperator<KStream<Row, Row>> repartition) {
         String storeName = name + "-origins";
         StoreBuilder<KeyValueStore<Row, Row>> builder = Stores.keyValueStoreBuilder(
-                Stores.persistentKeyValueStore(storeName), context.keys(null), context.values);
+                context.keyValueStore(storeName), context.keys(null), context.values);
         context.builder.addStateStore(context.durable ? builder : builder.withLoggingDisabled());
 
         KStream<Row, Row> withOrigin = context.process(changes, name + "-origin",
