@@ -77,6 +77,7 @@ final class AggregateBuilder {
         KStream<Row, Input> grouped = group(input);
         if (window != null && window.emitFinal()) {
             grouped = WindowCloser.insert(context, grouped, window, TICK);
+            grouped = window.session() ? ClosedSessions.insert(context, grouped, window) : grouped;
         }
 
         KGroupedStream<Row, Input> groups = grouped.groupByKey();

@@ -47,7 +47,7 @@ public final class QueryTopology {
         } else {
             query.write(query.results(), new SinkRules(sinkConfig, query.context.maxRequestSize));
         }
-        return query.context.builder.build();
+        return query.context.build();
     }
 
     /** The output is called on the stream threads, and may block them. The caller applies LIMIT. */
@@ -68,7 +68,7 @@ public final class QueryTopology {
                     : new ResultRow(record.value(), false));
         });
 
-        return query.context.builder.build();
+        return query.context.build();
     }
 
     private KStream<Row, Row> results() {
