@@ -58,7 +58,8 @@ final class BoundedRegex {
         public char charAt(int index) {
             if (++steps > maxSteps) {
                 throw new LimitExceededException(
-                        "The regular expression backtracks too much. Avoid nested repetition.");
+                        "The regular expression backtracks too much: over " + maxSteps
+                                + " steps. Avoid nested repetition.");
             }
             return text.charAt(index);
         }
@@ -67,7 +68,8 @@ final class BoundedRegex {
         public int length() {
             if (++checkpoints > maxSteps) {
                 throw new LimitExceededException(
-                        "The regular expression matches empty text too often. Avoid nested repetition.");
+                        "The regular expression matches empty text too often: over " + maxSteps
+                                + " times. Avoid nested repetition.");
             }
             return text.length();
         }

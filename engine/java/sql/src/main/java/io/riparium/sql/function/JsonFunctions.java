@@ -2,6 +2,7 @@ package io.riparium.sql.function;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -95,6 +96,8 @@ final class JsonFunctions {
     private static JsonNode parse(Object json, ObjectReader reader) {
         try {
             return reader.readValue((String) json);
+        } catch (StreamConstraintsException e) {
+            throw new IllegalArgumentException("The JSON text exceeds a limit: " + e.getOriginalMessage(), e);
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "The text is not valid JSON: " + e.getMessage().lines().findFirst().orElse(""), e);
@@ -105,6 +108,9 @@ final class JsonFunctions {
         try {
             return json == null ? null : parse(json);
         } catch (IllegalArgumentException e) {
+            if (e.getCause() instanceof StreamConstraintsException) {
+                throw e; // The text may be valid.
+            }
             return null;
         }
     }

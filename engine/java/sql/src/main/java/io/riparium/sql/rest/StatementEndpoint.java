@@ -27,7 +27,8 @@ record StatementEndpoint(SqlEngine engine) {
             try {
                 if (length > MAX_RESPONSE_LENGTH) {
                     throw new ServerException(ServerException.TOO_LARGE,
-                            "The response is too large. Send the rest separately.");
+                            "The response is larger than " + (MAX_RESPONSE_LENGTH >> 20)
+                                    + " MiB. Send the rest separately.");
                 }
 
                 ParsedStatement parsed = session.parse(text);

@@ -124,7 +124,8 @@ final class RowEvaluator {
         if (!RowBudget.current().fitsTogether(count,
                 index -> SILENT.project(selected, exploded.apply(index)))) {
             refuse(row, "The record's " + count
-                    + " rows are too much work. Select fewer large columns beside the table function.");
+                    + " rows are too much work: over " + RowBudget.WORK_LIMIT
+                    + ". Select fewer large columns beside the table function.");
             return;
         }
 

@@ -15,6 +15,8 @@ import java.util.function.Supplier;
  */
 public final class RowBudget {
     private static final long MAX_WORK = 1_000_000_000;
+    /** That limit, for messages. */
+    public static final String WORK_LIMIT = MAX_WORK / 1_000_000_000 + " GB";
     private static final long MAX_LAMBDA_WORK = 100_000_000;
     /** The heap for the intermediate results of one expression. */
     private static final long MAX_MEMORY = 128 << 20;
@@ -120,7 +122,8 @@ public final class RowBudget {
         work += amount;
         if (depth > 0 && isOutOfWork()) {
             throw new LimitExceededException(
-                    "The query does too much work for one record. Use smaller values.");
+                    "The query does too much work for one record: over " + WORK_LIMIT
+                            + ". Use smaller values.");
         }
     }
 
@@ -129,7 +132,8 @@ public final class RowBudget {
         lambdaWork += amount;
         if (lambdaDepth > 0 && lambdaWork > MAX_LAMBDA_WORK) {
             throw new LimitExceededException(
-                    "The lambdas do too much work for one row. Use smaller collections.");
+                    "The lambdas do too much work for one row: over " + MAX_LAMBDA_WORK / 1_000_000
+                            + " MB. Use smaller collections.");
         }
         charge(amount);
     }
