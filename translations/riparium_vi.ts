@@ -8482,6 +8482,10 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
         <source>A stored file cannot be read</source>
         <translation>Không đọc được một tệp đã lưu</translation>
     </message>
+    <message>
+        <source>%1 would fill the disk of broker %2 beyond %3% if another of its new brokers shares that disk, as their free space suggests. Add storage, or move one replica at a time.</source>
+        <translation>%1 sẽ làm đĩa của broker %2 đầy quá %3% nếu một broker mới khác của nó dùng chung đĩa đó, như dung lượng trống của chúng cho thấy. Hãy thêm dung lượng lưu trữ, hoặc di chuyển từng replica một.</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>
