@@ -117,9 +117,9 @@ class Access(ContainerCase):
         file = self.write('listeners: {client_certificates: required}')
         self.assertIn('needs the TLS listener', ripariumctl('serve', file, code=1))
 
-    def store_plaintext_by_default(self, *listeners):
+    def store_plaintext_by_default(self, *listeners, options=()):
         """Leaves the folder of a file that got plaintext without naming it, as in the first release."""
-        with Server(self.write('listeners: {scram: true, plaintext: true}')) as server:
+        with Server(self.write('listeners: {scram: true, plaintext: true}'), *options) as server:
             nodes = pathlib.Path(server.ready['data_dir']) / 'nodes.json'
             for names in listeners:
                 server.ctl('cluster', 'listeners', names)
@@ -141,6 +141,10 @@ class Access(ContainerCase):
 
         _, data = self.store_plaintext_by_default()
         self.assert_listeners(['--data-dir', data], {'scram'}, closes_plaintext=True)
+
+    def test_a_stored_cluster_that_ran_with_aws_closes_plaintext_too(self):
+        file, _ = self.store_plaintext_by_default(options=['--aws'])
+        self.assert_listeners([file, '--aws'], {'scram', 'iam'}, closes_plaintext=True)
 
     def test_a_stored_cluster_keeps_the_plaintext_that_was_chosen_at_run_time(self):
         file, _ = self.store_plaintext_by_default('plaintext')

@@ -50,9 +50,10 @@ json::object read_node_list_object(platform::Disk& disk, const std::filesystem::
     return base::parse_object(content ? base::as_text(*content) : "").value_or(json::object());
 }
 
+/// The IAM listener does not count, because --aws opens it without the user's choice of listeners.
 bool opens_same_listeners(const api::ListenerPlan& one, const api::ListenerPlan& other) {
     return std::ranges::all_of(api::listener_kinds, [&](api::ListenerKind kind) {
-        return one.is_open(kind) == other.is_open(kind);
+        return kind == api::ListenerKind::iam || one.is_open(kind) == other.is_open(kind);
     });
 }
 
