@@ -122,6 +122,13 @@ bool assigns_likely_secret(std::string_view statement) {
     constexpr std::string_view last_words[] = {"pw", "pass", "pin", "auth", "keyfile", "sas", "creds"};
     constexpr std::string_view kinds_of_key[] = {"sas", "auth", "license", "signing", "encryption", "shared"};
 
+    // Elsewhere, such as in `WHERE auth = 'failed'`, the name is a column.
+    constexpr std::string_view assigning_statements[] = {"define ", "set '", "source connector",
+                                                         "sink connector"};
+    const std::string lower = lower_case(statement);
+    if (std::ranges::none_of(assigning_statements, [&](auto start) { return lower.find(start) != npos; }))
+        return false;
+
     for (std::size_t sign = statement.find('='); sign != npos; sign = statement.find('=', sign + 1)) {
         const std::size_t quote = statement.find_first_not_of(' ', sign + 1);
         if (quote == npos || statement[quote] != '\'' || reference_size(statement.substr(quote + 1)) > 0)

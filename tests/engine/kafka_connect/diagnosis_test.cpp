@@ -116,7 +116,7 @@ private slots:
               "CREATE SINK CONNECTOR c WITH (\"connection.password\" = 'x');"})
             QVERIFY2(base::statement_has_secret(text), text);
         QVERIFY(!base::statement_has_secret("SELECT * FROM a JOIN b ON a.token = b.token;"));
-        QVERIFY(!base::statement_has_secret("SELECT * FROM a WHERE bypass = 'y' AND key = 'z';"));
+        QVERIFY(!base::statement_has_secret("SELECT * FROM a WHERE auth = 'failed' AND pin = 'A3';"));
     }
 
     void a_trace_loses_the_secrets_of_its_connector() {
