@@ -533,11 +533,21 @@ std::string PlanExecution::roll_back(std::size_t index, const api::Placement& pl
 /// Returns whether a disk is at risk. A move that is rolled back is pending, and is skipped unless it fits
 /// again.
 bool PlanExecution::protect_disks(const ClusterObservation& cluster, PlanStep& step) {
-    constexpr std::int64_t standstill_rate = 1'000;
     const api::Placement& placement = cluster.placement;
-    const api::CopyForecast forecast = forecast_copies(cluster);
-
     bool is_at_risk = false;
+    const auto stop_copy = [&](std::size_t index, const std::string& disk) {
+        constexpr std::int64_t standstill_rate = 1'000;
+        const std::string refusal = roll_back(index, placement, step);
+        if (!refusal.empty()) step.throttle = standstill_rate;
+        is_at_risk = true;
+
+        record_.status.progress.is_blocked = false; // This cause is the most urgent.
+        block(fmt::format("{} would fill {}. {}", move_name(record_.plan.moves[index]), disk,
+                          refusal.empty() ? "It is rolled back." : refusal));
+    };
+
+    const api::CopyForecast forecast = forecast_copies(cluster);
+    std::map<std::size_t, std::string> outgrown_disks; // By move.
     for (std::size_t index = 0; index < watches_.size() && step.cancel.size() < max_batch; ++index) {
         if (record_.status.moves[index] != MoveState::copying) continue;
 
@@ -545,19 +555,20 @@ bool PlanExecution::protect_disks(const ClusterObservation& cluster, PlanStep& s
         const Partition* partition = partition_of(placement, move);
         if (!partition || !has_target(*partition, move)) continue;
 
-        const bool needs_forecast = watches_[index].is_slowed && !placement.is_local;
-        const std::string disk = endangered_disk(placement, *partition, needs_forecast ? &forecast : nullptr);
-        if (disk.empty()) continue;
-
-        const std::string refusal = roll_back(index, placement, step);
-        if (!refusal.empty()) step.throttle = standstill_rate;
-        is_at_risk = true;
-
-        record_.status.progress.is_blocked = false; // This cause is the most urgent.
-        block(fmt::format("{} would fill {}. {}", move_name(move), disk,
-                          refusal.empty() ? "It is rolled back." : refusal));
+        if (const std::string disk = endangered_disk(placement, *partition, nullptr); !disk.empty()) {
+            stop_copy(index, disk);
+        } else if (watches_[index].is_slowed && !placement.is_local) {
+            const std::string outgrown = endangered_disk(placement, *partition, &forecast);
+            if (!outgrown.empty()) outgrown_disks[index] = outgrown;
+        }
     }
 
+    // The other copies may fit once the one that grows fastest is gone, so each round stops only one.
+    if (!is_at_risk && !outgrown_disks.empty()) {
+        const auto growth_of = [&](const auto& entry) { return watches_[entry.first].growth; };
+        const auto& [index, disk] = *std::ranges::max_element(outgrown_disks, {}, growth_of);
+        stop_copy(index, disk);
+    }
     return is_at_risk;
 }
 
