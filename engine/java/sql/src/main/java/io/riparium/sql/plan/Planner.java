@@ -23,10 +23,12 @@ public final class Planner {
     /**
      * Must increase when a stored statement would get other results, columns, stores, internal topics or
      * state layouts. A statement is always planned with the version that it was stored with, and its
-     * query keeps the topology of the version with which it first ran. Only the checks that stop a query
-     * instead of a wrong result or a loss apply to every version: for an overflowing SUM, for a row or a
-     * state that cannot be written, and for a key in several partitions. So no version cuts a collection off
-     * by its size. resources/guide/sql-rest.md tells users what a stored query keeps.
+     * query keeps the stores and topics of the version with which it first ran. Two kinds of change apply to
+     * every version. One is a check that stops a query instead of a wrong result or a loss: for an
+     * overflowing SUM, for a row or a state that cannot be written, and for a key in several partitions. So
+     * no version cuts a collection off by its size. The other corrects a result that contradicts the guide,
+     * with the same stores, topics and layouts, as ClosedSessions does. resources/guide/sql-rest.md tells
+     * users what a stored query keeps.
      */
     public static final int VERSION = 4;
     /** The version of the first release. */

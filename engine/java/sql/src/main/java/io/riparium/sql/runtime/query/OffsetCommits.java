@@ -29,8 +29,9 @@ import org.apache.kafka.common.utils.Utils;
 
 /**
  * Copies each offset commit of one instance of a query to a compacted topic, with a record for each
- * partition. The copy is part of the commit's transaction, or else precedes the commit, so it is never behind
- * the group. Thread-safe; the methods block.
+ * partition. With transactions, the copy is part of the commit. Without them it precedes the commit, and is
+ * not fenced: it is ahead of the group if the commit fails, and behind it if an instance that has lost the
+ * partition writes last. A restore then repeats rows, but skips none. Thread-safe; the methods block.
  */
 final class OffsetCommits {
     /** The active segment is not compacted. This is the size that Kafka Streams gives repartition topics. */
