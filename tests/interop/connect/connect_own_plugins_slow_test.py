@@ -606,7 +606,7 @@ class OwnConnectors(OwnConnectorsCase):
             events[3:], [('u', '{"id":1}', '{"id":1,"lines":[{"n":100},["a"]]}'), ('d', '{"id":2}', None)]
         )
 
-        # An offset that is 25 hours old stands for a long stop.
+        # An offset that is 25 hours old stands for a quiet day.
         self.server.rest('PUT', '/connectors/carts/stop')
         self.eventually(lambda: not self.tasks('carts'))
         offsets = self.server.rest('GET', '/connectors/carts/offsets')
@@ -616,10 +616,12 @@ class OwnConnectors(OwnConnectorsCase):
             lambda: 'error_code' not in self.server.rest('PATCH', '/connectors/carts/offsets', offsets)
         )
         self.restart('carts')
-        self.assertIn('Records of the stream of the table carts may be lost', self.failure('carts'))
+        self.eventually(lambda: 'table carts dates from' in str(self.server.rest('GET', '/riparium/tasks')))
+        dynamodb.put_item(TableName='carts', Item={'id': {'N': '4'}})
+        self.assertEqual(self.consume('carts', 6)[5]['op'], 'c')
 
         self.restart('carts', reset=True)
-        self.assertEqual([event['op'] for event in self.consume('carts', 7)[5:]], ['r', 'r'])
+        self.assertEqual([event['op'] for event in self.consume('carts', 9)[6:]], ['r', 'r', 'r'])
 
     def test_cloudwatch_source_resumes_within_a_millisecond_and_finds_late_events_and_new_streams(self):
         def put(stream, messages, age_ms=0):
@@ -642,8 +644,9 @@ class OwnConnectors(OwnConnectorsCase):
         self.restart('logs')
         put('one', 'c')
         self.assertEqual(self.consume('shop_app.one', 3), list('abc'))
-        put('one', 'x', age_ms=3_600_000)
-        self.assertEqual(self.consume('shop_app.one', 4), list('abcx'))
+        put('one', 'x', age_ms=600_000)
+        put('one', 'y', age_ms=-1)
+        self.assertCountEqual(self.consume('shop_app.one', 5), 'abcxy')
         logs.create_log_stream(logGroupName='shop/app', logStreamName='two')
         put('two', 'd')
         self.assertEqual(self.consume('shop_app.two', 1), ['d'])

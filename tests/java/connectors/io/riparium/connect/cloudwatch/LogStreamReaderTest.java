@@ -1,6 +1,7 @@
 package io.riparium.connect.cloudwatch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.riparium.connect.common.Fixtures;
 import io.riparium.connect.common.SourceReader;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.http.SdkHttpResponse;
@@ -23,6 +25,7 @@ import software.amazon.awssdk.utils.DateUtils;
 
 class LogStreamReaderTest {
     private static final long DAY_MS = Duration.ofDays(1).toMillis();
+    private static final long LOOK_BACK_MS = Duration.ofMinutes(15).toMillis();
 
     /** One log stream with pages of three events, which it sorts by timestamp and then by arrival. */
     private final class Logs implements CloudWatchLogsClient {
@@ -31,8 +34,10 @@ class LogStreamReaderTest {
             String after = request.nextToken() == null ? "" : request.nextToken();
             List<OutputLogEvent> page = events.stream()
                     .filter(event -> event.timestamp() >= request.startTime()
+                            && (request.endTime() == null || event.timestamp() < request.endTime())
                             && key(event).compareTo(after) > 0)
                     .sorted(Comparator.comparing(this::key)).limit(3).toList();
+            transferred += page.size();
 
             var response = GetLogEventsResponse.builder().events(page)
                     .nextForwardToken(page.isEmpty() ? after : key(page.get(page.size() - 1)));
@@ -57,6 +62,9 @@ class LogStreamReaderTest {
     private final List<OutputLogEvent> events = new ArrayList<>();
     private final List<Integer> received = new ArrayList<>();
     private StoredOffsets offsets = new StoredOffsets();
+    private int transferred;
+    /** The stream's lastIngestionTime, which AWS updates late. */
+    private long reportedIngestionMs;
     private long nowMs = Instant.parse("2026-05-04T00:00:00Z").toEpochMilli();
 
     /** An event's message is its number. */
@@ -68,7 +76,7 @@ class LogStreamReaderTest {
     private LogStreamReader start() {
         var settings =
                 CloudWatchLogsSourceConnector.OPTIONS.parse(Fixtures.config("aws.cloudwatch.log.group=g"));
-        return new LogStreamReader(new Logs(), settings, "s", offsets);
+        return new LogStreamReader(new Logs(), settings, "s", () -> reportedIngestionMs, offsets);
     }
 
     private void readPage(LogStreamReader reader, int maxRecords) {
@@ -92,17 +100,58 @@ class LogStreamReaderTest {
         put(0);
         readFor(reader, Duration.ofSeconds(10));
         put(20_000);
-        readFor(reader, Duration.ofSeconds(10));
+        reportedIngestionMs = nowMs;
+        readFor(reader, Duration.ofSeconds(20));
         assertEquals(List.of(0, 1), received);
 
-        put(13 * DAY_MS);
-        readFor(reader, Duration.ofSeconds(30));
+        put(LOOK_BACK_MS);
+        long ingestionMs = nowMs;
+        readFor(reader, Duration.ofMinutes(1));
+        reportedIngestionMs = ingestionMs;
+        readFor(reader, Duration.ofSeconds(5));
         assertEquals(List.of(0, 1, 2), received);
 
-        put(DAY_MS);
+        put(LOOK_BACK_MS);
+        reportedIngestionMs = nowMs;
         nowMs += 30 * DAY_MS;
         readFor(start(), Duration.ofSeconds(30));
         assertEquals(List.of(0, 1, 2, 3), received);
+    }
+
+    @Test
+    void anIdleStreamTransfersNothing() {
+        List.of(DAY_MS, 0L, 0L).forEach(this::put);
+        reportedIngestionMs = nowMs;
+        LogStreamReader reader = start();
+        readFor(reader, Duration.ofMinutes(1));
+
+        transferred = 0;
+        readFor(reader, Duration.ofHours(1));
+        assertEquals(0, transferred);
+    }
+
+    @Test
+    void aBacklogInOrderArrivesAtOnce() {
+        LongStream.range(0, 300).forEach(index -> put(2 * DAY_MS - index));
+        LogStreamReader reader = start();
+        readFor(reader, Duration.ofSeconds(30));
+
+        List.of(DAY_MS, DAY_MS / 2, -7_200_000L).forEach(this::put);
+        readFor(reader, Duration.ofSeconds(10));
+        assertEquals(303, received.size());
+    }
+
+    @Test
+    void aBusyStreamIsTransferredAtMostFourTimes() {
+        LogStreamReader reader = start();
+        for (long dueMs = nowMs; events.size() < 3000; readPage(reader, Integer.MAX_VALUE)) {
+            for (; dueMs <= nowMs; dueMs += 2000) {
+                put(nowMs - dueMs);
+            }
+        }
+
+        assertTrue(received.size() > 2990, "received " + received.size());
+        assertTrue(transferred <= 4 * events.size(), "transferred " + transferred);
     }
 
     @Test
@@ -116,7 +165,7 @@ class LogStreamReaderTest {
 
     @Test
     void everyEventArrivesOnceWhereverTheTaskCrashes() {
-        long[] agesMs = {0, 0, 0, 900, 60_000, 60_001, DAY_MS, 14 * DAY_MS, -60_000, -60_001, -7_200_000};
+        long[] agesMs = {0, 0, 0, 900, 60_000, LOOK_BACK_MS, -900, -60_000, -7_200_000};
         for (int seed = 0; seed < 30; seed++) {
             events.clear();
             received.clear();
@@ -127,12 +176,13 @@ class LogStreamReaderTest {
             for (int step = 0; step < 300; step++) {
                 while (random.nextInt(6) == 0) {
                     put(agesMs[random.nextInt(agesMs.length)]);
+                    reportedIngestionMs = nowMs;
                 }
                 boolean crashes = random.nextInt(25) == 0;
                 readPage(reader, crashes ? random.nextInt(3) : Integer.MAX_VALUE);
                 if (crashes) reader = start();
             }
-            readFor(reader, Duration.ofMinutes(5));
+            readFor(reader, Duration.ofMinutes(20));
 
             assertEquals(events.stream().map(event -> Integer.valueOf(event.message())).toList(),
                     received.stream().sorted().toList(), "seed " + seed);

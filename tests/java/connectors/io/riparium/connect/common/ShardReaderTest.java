@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
@@ -26,8 +27,11 @@ class ShardReaderTest implements ShardReader.Api {
                     shard("c", "a"), shard("a", "expired", null)));
     private final Map<String, Integer> sizes = new HashMap<>(Map.of("a", 3, "b", 1, "c", 4, "d", 2));
     private final StoredOffsets offsets = new StoredOffsets();
+    private final List<String> warnings = new ArrayList<>();
     private Instant now = Instant.parse("2026-05-04T00:00:00Z");
     private Duration retention = ShardReader.MIN_RETENTION;
+    /** The time of the records that are read next, or null for the present. */
+    private Instant recordTime;
     private boolean fails;
     private boolean hasTrimmed;
 
@@ -76,14 +80,17 @@ class ShardReaderTest implements ShardReader.Api {
         if (fails) throw new RetriableException("expired");
         int next = Integer.parseInt(iterator) + 1;
         if (next > sizes.get(shard))
-            return new ShardReader.Batch(List.of(), shard.equals("d") ? iterator : null, false, 0);
-        var record =
-                new SourceRecord(partition(shard), Map.of("sequence", "" + next), "t", null, shard + next);
-        return new ShardReader.Batch(List.of(record), "" + next, true, now.toEpochMilli());
+            return new ShardReader.Batch(List.of(), shard.equals("d") ? iterator : null, false,
+                    LongStream.empty().summaryStatistics());
+        long timeMs = Objects.requireNonNullElse(recordTime, now).toEpochMilli();
+        var record = new SourceRecord(partition(shard), Map.of("sequence", "" + next), "t", null, null, null,
+                null, shard + next, timeMs);
+        return new ShardReader.Batch(List.of(record), "" + next, true,
+                LongStream.of(timeMs).summaryStatistics());
     }
 
     private ShardReader start() {
-        return new ShardReader(this, offsets, 0, now.toEpochMilli(), () -> now);
+        return new ShardReader(this, offsets, 0, now.toEpochMilli(), () -> now, warnings::add);
     }
 
     private void assertReportsLoss(ShardReader reader) {
@@ -115,6 +122,45 @@ class ShardReaderTest implements ShardReader.Api {
     }
 
     @Test
+    void aTrimmedSequenceOfTheFirstReleaseContinuesWithTheOldestRecord() {
+        shards.forEach(shard -> offsets.put(partition(shard.id()), Map.of("sequence", "1")));
+        hasTrimmed = true;
+        ShardReader reader = start();
+        assertEquals("", read(reader, 30));
+        sizes.put("d", 3);
+        assertEquals("d3", read(reader, 2));
+
+        shards.remove(0); // The other shards now have their old sequences in the new offset.
+        assertEquals("", read(start(), 30));
+    }
+
+    @Test
+    void aRestartAfterQuietDaysContinuesWithAWarning() {
+        read(start(), 30);
+        now = now.plus(Duration.ofDays(3));
+        sizes.put("d", 3);
+        assertEquals("d3", read(start(), 30));
+        assertEquals(1, warnings.size());
+        assertTrue(warnings.get(0).matches(".* dates from 2026-05-04T00:00:00Z.* may be lost."));
+    }
+
+    @Test
+    void aSlowReaderThatStaysWithinTheRetentionCatchesUp() {
+        sizes.put("a", 30);
+        read(start(), 1);
+        now = now.plus(Duration.ofHours(23));
+
+        ShardReader reader = start();
+        for (int page = 0; page < 45; page++) {
+            recordTime = now.minus(Duration.ofHours(22));
+            read(reader, 1);
+            now = now.plus(Duration.ofMinutes(10));
+        }
+        assertEquals("2", offsets.offset(partition()).get("d"));
+        assertEquals(List.of(), warnings);
+    }
+
+    @Test
     void aStopWithinTheRetentionLosesNothing() {
         assertEquals("a1 a2", read(start(), 2));
         now = now.plus(Duration.ofHours(23));
@@ -131,9 +177,19 @@ class ShardReaderTest implements ShardReader.Api {
         ShardReader paused = start();
         read(paused, 2);
         now = now.plus(Duration.ofHours(25));
+        recordTime = now.minus(Duration.ofHours(13));
         shards.removeIf(shard -> !shard.id().equals("d"));
         assertReportsLoss(start());
         assertReportsLoss(paused);
+    }
+
+    @Test
+    void theEndOfAParentDoesNotHideAGapInItsChild() {
+        read(start(), 30);
+        now = now.plus(Duration.ofDays(3));
+        recordTime = now.minus(Duration.ofHours(23));
+        sizes.put("d", 3);
+        assertReportsLoss(start());
     }
 
     @Test

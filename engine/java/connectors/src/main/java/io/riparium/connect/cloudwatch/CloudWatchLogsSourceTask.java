@@ -2,7 +2,10 @@ package io.riparium.connect.cloudwatch;
 
 import io.riparium.connect.common.BaseSourceTask;
 import io.riparium.connect.common.SourceReader;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.cloudwatchlogs.CloudWatchLogsClient;
 
@@ -12,7 +15,8 @@ public final class CloudWatchLogsSourceTask extends BaseSourceTask {
 
     private CloudWatchLogsClient client;
     private String group;
-    private boolean hasStreams;
+    /** The lastIngestionTime of each matching stream, as of the last discovery. */
+    private Map<String, Long> ingestionTimes = Map.of();
 
     public CloudWatchLogsSourceTask() {
         super(CloudWatchLogsSourceConnector.OPTIONS);
@@ -28,23 +32,24 @@ public final class CloudWatchLogsSourceTask extends BaseSourceTask {
     @Override
     protected List<String> discover() {
         List<String> wanted = settings.getList("aws.cloudwatch.log.streams");
-        List<String> streams =
-                client.describeLogStreamsPaginator(request -> request.logGroupName(group)).logStreams()
-                        .stream().map(stream -> stream.logStreamName())
-                        .filter(name -> wanted.isEmpty() || wanted.contains(name))
-                        .toList();
-        hasStreams = !streams.isEmpty();
-        return streams;
+        Map<String, Long> found = new HashMap<>();
+        client.describeLogStreamsPaginator(request -> request.logGroupName(group)).logStreams().stream()
+                .filter(stream -> wanted.isEmpty() || wanted.contains(stream.logStreamName()))
+                .forEach(stream -> found.put(stream.logStreamName(),
+                        Objects.requireNonNullElse(stream.lastIngestionTime(), 0L)));
+        ingestionTimes = found;
+        return List.copyOf(found.keySet());
     }
 
     @Override
     protected SourceReader open(String stream) {
-        return new LogStreamReader(client, settings, stream, context.offsetStorageReader());
+        return new LogStreamReader(client, settings, stream, () -> ingestionTimes.getOrDefault(stream, 0L),
+                context.offsetStorageReader());
     }
 
     @Override
     protected String status() {
-        return hasStreams ? null
+        return !ingestionTimes.isEmpty() ? null
                 : group + " has no matching log stream yet. Check aws.cloudwatch.log.streams.";
     }
 

@@ -3,20 +3,31 @@ package io.riparium.connect.cloudwatch;
 import io.riparium.connect.common.Offsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.apache.kafka.connect.errors.ConnectException;
 import software.amazon.awssdk.services.cloudwatchlogs.model.OutputLogEvent;
 
 /**
- * The position of repeated passes over a log stream. A pass takes the events that were ingested after the
- * previous pass and until its own cut-off. That set no longer changes, so a timestamp and the number of
- * events taken with it are an exact position. Page tokens would expire after a day.
+ * The position of repeated passes over a log stream. A forward pass reads after the last timestamp that was
+ * sent, and a look-back reads up to it. A pass takes the unsent events that were ingested until its cut-off.
+ * That set no longer changes, so a timestamp and the number of events taken with it are an exact position.
+ * Page tokens would expire after a day.
  */
 final class LogScan {
-    /** An event that appears this late is still taken, unless a later one was. */
-    private static final long MAX_APPEARANCE_MS = Duration.ofMinutes(15).toMillis();
+    /** How far an event may be dated before the events that were sent when it was ingested. */
+    static final long LOOK_BACK_MS = Duration.ofMinutes(15).toMillis();
 
-    private final String prefix;
-    private final long lookBackMs;
-    private long afterMs;
+    private static final Pattern RANGE = Pattern.compile("(\\d{1,18})=(\\d{1,18})");
+
+    /**
+     * The result of the finished passes. A key ends a range of timestamps, and its value is the ingestion
+     * time until which that range was sent. A forward pass adds a range, and a look-back merges them all.
+     */
+    private final NavigableMap<Long, Long> sent = new TreeMap<>();
+    private String sentText;
     /** The cut-off, or 0 between passes. */
     private long untilMs;
     private long latestIngestionMs;
@@ -27,27 +38,37 @@ final class LogScan {
     /** Null before the first page of a query. */
     String token;
 
-    /** An event's timestamp precedes its ingestion by at most {@code lookBackMs}. The offset may be null. */
-    LogScan(String prefix, long lookBackMs, Map<String, Object> offset) {
-        this.prefix = prefix;
-        this.lookBackMs = lookBackMs;
-        afterMs = Offsets.number(offset, prefix + "ingested_after", 0);
-        untilMs = Offsets.number(offset, prefix + "ingested_until", 0);
-        latestIngestionMs = Offsets.number(offset, prefix + "latest_ingestion", 0);
-        timestamp = Offsets.number(offset, prefix + "timestamp", 0);
-        count = Offsets.number(offset, prefix + "count", 0);
+    /** The offset may be null. */
+    LogScan(Map<String, Object> offset) {
+        untilMs = Offsets.number(offset, "ingested_until", 0);
+        latestIngestionMs = Offsets.number(offset, "latest_ingestion", 0);
+        timestamp = Offsets.number(offset, "timestamp", 0);
+        count = Offsets.number(offset, "count", 0);
+
+        sentText = Objects.toString(offset == null ? null : offset.get("sent"), "{}");
+        RANGE.matcher(sentText).results()
+                .forEach(range -> sent.put(Long.valueOf(range.group(1)), Long.valueOf(range.group(2))));
+        if (!sentText.equals(sent.toString()))
+            throw new ConnectException("The offset's sent is invalid. Remove it, or reset the offsets.");
     }
 
-    void addTo(Map<String, Object> offset) {
-        offset.put(prefix + "ingested_after", afterMs);
-        offset.put(prefix + "ingested_until", untilMs);
-        offset.put(prefix + "latest_ingestion", latestIngestionMs);
-        offset.put(prefix + "timestamp", timestamp);
-        offset.put(prefix + "count", count);
+    Map<String, Object> offset() {
+        return Map.of("sent", sentText, "ingested_until", untilMs, "latest_ingestion", latestIngestionMs,
+                "timestamp", timestamp, "count", count);
     }
 
-    boolean isFirstPass() {
-        return afterMs == 0;
+    boolean isLookBack() {
+        return sent.ceilingKey(timestamp) != null;
+    }
+
+    /** Returns whether anything was ingested after the oldest range was sent, given the last ingestion. */
+    boolean mayHaveMissed(long ingestionMs) {
+        return sent.size() > 1 || sent.size() == 1 && ingestionMs > sent.firstEntry().getValue();
+    }
+
+    /** Makes the next pass a look-back. It also covers the events behind one that was dated ahead. */
+    void startLookBack() {
+        timestamp = Math.max(0, Math.min(sent.firstKey(), sent.firstEntry().getValue()) - LOOK_BACK_MS);
     }
 
     /** Returns the start time of the next request. */
@@ -59,32 +80,54 @@ final class LogScan {
         return queryStartMs;
     }
 
+    /** Returns the exclusive end time of the next request, or null. */
+    Long endTime() {
+        return isLookBack() ? sent.lastKey() + 1 : null;
+    }
+
     /** Returns the cut-off. A new pass gets the proposed one. */
     long cutOff(long proposedMs) {
-        if (untilMs == 0) untilMs = Math.max(afterMs, proposedMs);
+        if (untilMs == 0) untilMs = Math.max(latestIngestionMs, proposedMs);
         return untilMs;
+    }
+
+    /** Returns whether the pass must end before this event, so that the next forward pass takes it. */
+    boolean endsBefore(OutputLogEvent event) {
+        return !isLookBack() && event.ingestionTime() > untilMs
+                && (count == 0 || event.timestamp() > timestamp);
     }
 
     /** Returns whether the event belongs to this pass and is new. Events must come in the stream's order. */
     boolean take(OutputLogEvent event) {
-        if (event.ingestionTime() <= afterMs || event.ingestionTime() > untilMs) return false;
+        Map.Entry<Long, Long> range = sent.ceilingEntry(event.timestamp());
+        if (event.ingestionTime() > untilMs || range != null && event.ingestionTime() <= range.getValue())
+            return false;
+
+        latestIngestionMs = Math.max(latestIngestionMs, event.ingestionTime());
         if (event.timestamp() == queryStartMs && toSkip-- > 0) return false;
 
         count = event.timestamp() == timestamp ? count + 1 : 1;
         timestamp = event.timestamp();
-        latestIngestionMs = Math.max(latestIngestionMs, event.ingestionTime());
         return true;
     }
 
     void finishPass() {
-        startAfter(Math.max(afterMs, Math.max(latestIngestionMs, untilMs - MAX_APPEARANCE_MS)));
+        if (isLookBack()) {
+            timestamp = sent.lastKey();
+            sent.clear();
+            addRange();
+        } else if (count > 0) {
+            addRange();
+        }
+        untilMs = 0;
+        token = null;
     }
 
-    void startAfter(long ingestionMs) {
-        afterMs = ingestionMs;
-        untilMs = 0;
-        timestamp = Math.max(0, afterMs - lookBackMs);
+    /** Unlike the cut-off, the latest ingestion leaves room for an event that becomes readable slowly. */
+    private void addRange() {
+        sent.put(timestamp, latestIngestionMs);
+        sentText = sent.toString();
+        timestamp++;
         count = 0;
-        token = null;
     }
 }

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
+import org.slf4j.LoggerFactory;
 
 /**
  * Discovers a connector's inputs, polls those of this task in turn, and retries transient errors without
@@ -32,6 +33,7 @@ public abstract class BaseSourceTask extends SourceTask {
     private final TaskNotice notice = new TaskNotice();
     private final Map<String, Input> inputs = new TreeMap<>();
     private Intervals intervals;
+    private String warning;
     private long discoveryDueMs = nowMs();
     private long retryDueMs = nowMs();
 
@@ -57,7 +59,13 @@ public abstract class BaseSourceTask extends SourceTask {
 
     /** Returns the notice to show while nothing fails, or null. */
     protected String status() {
-        return null;
+        return warning;
+    }
+
+    /** Logs a warning, and makes it the notice until the task stops. */
+    protected final void warn(String text) {
+        LoggerFactory.getLogger(getClass()).warn(text);
+        warning = text;
     }
 
     @Override

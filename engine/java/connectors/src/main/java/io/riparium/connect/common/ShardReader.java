@@ -8,12 +8,15 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads a stream of Kinesis or DynamoDB. A shard starts only when its parents have ended, which keeps the
@@ -21,7 +24,12 @@ import org.apache.kafka.connect.storage.OffsetStorageReader;
  *
  * <p>The stream has one offset for all shards, because an expired shard is no longer listed, and so its own
  * offset could not be found. That offset also has the time up to which all shards were read. Nothing is lost
- * while the stream retains that time. Afterwards nobody can tell, so the reader fails.
+ * while the stream retains that time.
+ *
+ * <p>An older time proves no loss, because Connect stores an offset only with a record: the stream may have
+ * been quiet. An old unread record shows that the reader was away, and then it fails. Otherwise it warns.
+ * A heartbeat record could keep the time current, but it needs a topic that may not exist, and a transform
+ * could reject it or route it to the user's topic.
  */
 public final class ShardReader implements SourceReader {
     /** The member of a shard's offset that holds the sequence number. */
@@ -41,9 +49,10 @@ public final class ShardReader implements SourceReader {
 
     /**
      * Each record has the offset of its shard. {@code nextIterator} is null at the end of a closed shard.
-     * {@code lastTimeMs} is when the service received the last record, or 0.
+     * {@code timesMs} tells when the service received the records.
      */
-    public record Batch(List<SourceRecord> records, String nextIterator, boolean isBehind, long lastTimeMs) {}
+    public record Batch(List<SourceRecord> records, String nextIterator, boolean isBehind,
+            LongSummaryStatistics timesMs) {}
 
     /** The operations of the service. */
     public interface Api {
@@ -79,6 +88,7 @@ public final class ShardReader implements SourceReader {
         long timeMs;
         long readUntilMs;
         String iterator;
+        boolean hasChildren;
         boolean hasEnded;
     }
 
@@ -86,20 +96,24 @@ public final class ShardReader implements SourceReader {
     private final OffsetStorageReader offsets;
     private final long idleMs;
     private final InstantSource clock;
+    private final Consumer<String> warnings;
     private final Map<String, ShardPosition> positions = new HashMap<>();
     private final Deque<String> round = new ArrayDeque<>();
     /** The offset at the start, or null. */
     private final Map<String, Object> stored;
     private Duration retention = MIN_RETENTION;
     private long readUntilMs;
+    private long warnedAboutMs;
     private boolean isIdle;
 
-    /** Without an offset, the reader fails if it may have missed a record from after {@code startMs}. */
-    public ShardReader(Api api, OffsetStorageReader offsets, long idleMs, long startMs, InstantSource clock) {
+    /** Without an offset, the reader answers for the records from after {@code startMs}. */
+    public ShardReader(Api api, OffsetStorageReader offsets, long idleMs, long startMs, InstantSource clock,
+            Consumer<String> warnings) {
         this.api = api;
         this.offsets = offsets;
         this.idleMs = Math.max(idleMs, MIN_ROUND_MS);
         this.clock = clock;
+        this.warnings = warnings;
         stored = offsets.offset(api.partition());
         readUntilMs = Offsets.number(stored, READ_UNTIL, startMs);
     }
@@ -110,22 +124,35 @@ public final class ShardReader implements SourceReader {
         if (round.isEmpty()) return new Page(List.of(), idleMs);
 
         if (hasExpired(readUntilMs)) retention = api.retention();
-        if (hasExpired(readUntilMs))
-            throw mayHaveLost("it was last read at " + Instant.ofEpochMilli(readUntilMs));
 
         String shard = round.remove();
         ShardPosition position = positions.get(shard);
         long requestMs = clock.millis();
         Batch batch = fetch(shard, position);
+        if (hasExpired(readUntilMs)) reportGap(batch);
         List<SourceRecord> records = advance(position, batch);
 
         position.iterator = batch.nextIterator;
         position.hasEnded = batch.nextIterator == null;
-        position.readUntilMs = Math.max(position.readUntilMs, batch.isBehind ? batch.lastTimeMs : requestMs);
+        // The end of a closed shard is not the present.
+        boolean isCurrent = !batch.isBehind && !position.hasChildren && !position.hasEnded;
+        position.readUntilMs = Math.max(position.readUntilMs, isCurrent ? requestMs : batch.timesMs.getMax());
 
         isIdle &= records.isEmpty() && !batch.isBehind && !position.hasEnded;
         long roundDelayMs = isIdle ? idleMs : MIN_ROUND_MS;
         return new Page(records, round.isEmpty() ? roundDelayMs : 0);
+    }
+
+    private void reportGap(Batch batch) {
+        Instant readUntil = Instant.ofEpochMilli(readUntilMs);
+        if (batch.timesMs.getMin() < clock.millis() - retention.toMillis() / 2)
+            throw mayHaveLost("it was last read at " + readUntil);
+
+        if (warnedAboutMs == readUntilMs) return;
+        warnedAboutMs = readUntilMs;
+        warnings.accept("The offset of " + api.label() + " dates from " + readUntil
+                + ". That is normal if it was quiet. If the connector did not run for " + retention.toHours()
+                + " hours, records of that time may be lost.");
     }
 
     private Batch fetch(String shard, ShardPosition position) {
@@ -135,7 +162,8 @@ public final class ShardReader implements SourceReader {
         } catch (RuntimeException e) {
             position.iterator = null; // It may have expired.
             if (api.shards().stream().anyMatch(each -> each.id.equals(shard))) throw e;
-            return new Batch(List.of(), null, false, 0); // The shard has expired since the round began.
+            // The shard has expired since the round began.
+            return new Batch(List.of(), null, false, new LongSummaryStatistics());
         }
     }
 
@@ -143,8 +171,14 @@ public final class ShardReader implements SourceReader {
         String iterator = api.iterator(shard, position.sequence);
         if (iterator != null) return iterator;
 
+        if (stored == null) {
+            LoggerFactory.getLogger(ShardReader.class).warn("The offset in {} of {} has expired. If the "
+                    + "connector was stopped for over 24 hours, reset its offsets.", shard, api.label());
+        }
+
         // The last record of a quiet shard expires in due course, and the ones after it are newer.
-        if (position.timeMs > 0 && hasExpired(position.timeMs)) return api.iterator(shard, null);
+        // An unknown time counts as expired.
+        if (hasExpired(position.timeMs)) return api.iterator(shard, null);
         throw mayHaveLost("its offset in " + shard + " has expired");
     }
 
@@ -154,7 +188,7 @@ public final class ShardReader implements SourceReader {
 
         Map<String, Object> before = offset();
         position.sequence = (String) batch.records.get(batch.records.size() - 1).sourceOffset().get(SEQUENCE);
-        position.timeMs = batch.lastTimeMs;
+        position.timeMs = batch.timesMs.getMax();
 
         List<SourceRecord> records = new ArrayList<>();
         for (SourceRecord record : batch.records) {
@@ -193,12 +227,18 @@ public final class ShardReader implements SourceReader {
         positions.keySet().retainAll(shards.stream().map(Shard::id).collect(Collectors.toSet()));
         shards.forEach(shard -> positions.computeIfAbsent(shard.id, this::storedPosition));
         for (Shard shard : shards) {
+            // A shard's records follow those of its parents.
+            ShardPosition position = positions.get(shard.id);
+            shard.parents.stream().map(positions::get).filter(Objects::nonNull).forEach(parent -> {
+                parent.hasChildren = true;
+                position.readUntilMs = Math.max(position.readUntilMs, parent.readUntilMs);
+            });
             if (isOpen(shard.id) && shard.parents.stream().noneMatch(this::isOpen)) round.add(shard.id);
         }
 
         // A new shard has inherited the previous time, so the time cannot pass its first record.
-        readUntilMs = positions.values().stream().filter(position -> !position.hasEnded)
-                .mapToLong(position -> position.readUntilMs).min().orElse(readUntilMs);
+        readUntilMs = round.stream().mapToLong(shard -> positions.get(shard).readUntilMs).min()
+                .orElse(readUntilMs);
         isIdle = true;
     }
 

@@ -70,7 +70,7 @@ public final class DynamoDbSourceTask extends BaseSourceTask {
 
         long startMs = hasSnapshot && !isResumed ? snapshot.startMs() : System.currentTimeMillis();
         var changes = new ShardReader(shards, offsets, settings.getLong("poll.linger.ms"), startMs,
-                InstantSource.system());
+                InstantSource.system(), this::warn);
         return () -> hasSnapshot && !snapshot.isDone() ? snapshot.read() : changes.read();
     }
 

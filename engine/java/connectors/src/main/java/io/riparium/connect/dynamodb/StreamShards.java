@@ -95,11 +95,10 @@ record StreamShards(DynamoDbStreamsClient client, String arn, ChangeEvents event
                 .filter(record -> record.dynamodb().approximateCreationDateTime().toEpochMilli() >= startMs
                         .getAsLong())
                 .map(record -> convert(shard, record)).toList();
-        long lastTimeMs = page.records().stream()
-                .mapToLong(record -> record.dynamodb().approximateCreationDateTime().toEpochMilli()).max()
-                .orElse(0);
+        var times = page.records().stream()
+                .mapToLong(record -> record.dynamodb().approximateCreationDateTime().toEpochMilli());
         return new ShardReader.Batch(records, page.nextShardIterator(), !page.records().isEmpty(),
-                lastTimeMs);
+                times.summaryStatistics());
     }
 
     private SourceRecord convert(String shard, Record record) {

@@ -110,7 +110,7 @@ final class KinesisShards implements ShardReader.Api {
         List<SourceRecord> records = page.records().stream().map(record -> convert(shard, record)).toList();
         return new ShardReader.Batch(records, page.nextShardIterator(),
                 Objects.requireNonNullElse(page.millisBehindLatest(), 0L) > 0,
-                records.stream().mapToLong(SourceRecord::timestamp).max().orElse(0));
+                records.stream().mapToLong(SourceRecord::timestamp).summaryStatistics());
     }
 
     private SourceRecord convert(String shard, Record record) {

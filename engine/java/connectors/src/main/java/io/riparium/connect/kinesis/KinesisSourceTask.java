@@ -36,7 +36,7 @@ public final class KinesisSourceTask extends BaseSourceTask {
         OffsetStorageReader offsets = context.offsetStorageReader();
         return new ShardReader(new KinesisShards(client, settings, offsets), offsets,
                 settings.getLong("kinesis.empty.records.backoff.ms"), System.currentTimeMillis(),
-                InstantSource.system());
+                InstantSource.system(), this::warn);
     }
 
     @Override
