@@ -360,7 +360,8 @@ JsonObject log_stream_list(Call& call, const aws::logs::DescribeLogStreams& in,
         if (!stream.creation_time.is_set()) stream.creation_time = event.time;
         if (!stream.first_event_timestamp.is_set()) stream.first_event_timestamp = event.time;
         stream.last_event_timestamp = event.time;
-        stream.last_ingestion_time = event.ingested;
+        if (!stream.last_ingestion_time.is_set() || *stream.last_ingestion_time < event.ingested)
+            stream.last_ingestion_time = event.ingested;
     }
 
     std::vector<aws::logs::LogStream> all;
