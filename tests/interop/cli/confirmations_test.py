@@ -51,6 +51,7 @@ ON_A_RUNNING_CLUSTER = {
     'group reset': 'billing --to-latest',
     'reassign execute': '{folder}/plan.json',
     'schema delete': 'orders-value',
+    'sql': '-e DROP/**/STREAM/**/orders/**/delete/**/topic',
     'template delete': 'order',
     'topic alter': '_schemas --config cleanup.policy=delete',
     'topic delete': 'orders',

@@ -156,7 +156,7 @@ class SqlCommand(unittest.TestCase):
         run_cli('topic', 'create', 'clicks')
         run_cli('produce', 'clicks', stdin='{"page":"home"}\n')
         run_cli('sql', stdin=run_cli('sql', 'infer', 'clicks').stdout)
-        self.assertEqual(rows('SELECT page FROM clicks; DROP STREAM clicks DELETE TOPIC'), [{'PAGE': 'home'}])
+        self.assertEqual(rows('SELECT page FROM clicks'), [{'PAGE': 'home'}])
 
     def test_an_idle_shell_stops_its_server_when_the_context_becomes_read_only(self):
         run_cli('context', 'create', 'own', '-b', self.server.bootstrap, '--sql-servers', '1', '--read-write')

@@ -53,10 +53,8 @@ QString sqlDeletionLine(std::string_view statement) {
 
 QStringList sqlDeletions(const std::vector<api::SqlStatement>& script, api::SqlProperties variables) {
     QStringList withTopic, others;
-    for (const std::string& text : api::destructive_sql(script, std::move(variables))) {
-        const QString line = sqlDeletionLine(text);
-        (line.endsWith("DELETE TOPIC;"_L1, Qt::CaseInsensitive) ? withTopic : others) << line;
-    }
+    for (const std::string& text : api::destructive_sql(script, std::move(variables)))
+        (api::sql_deletes_topic(text) ? withTopic : others) << sqlDeletionLine(text);
     return withTopic + others;
 }
 

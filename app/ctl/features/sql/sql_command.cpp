@@ -80,7 +80,8 @@ Commands sql_commands() {
           {"--from-beginning", "", "Start queries at the oldest record (auto.offset.reset=earliest)"},
           {"--property", "NAME=VALUE", "Set a property for the queries, like SET", true},
           {"--define", "NAME=VALUE", "Define a variable, like DEFINE", true},
-          {"--output", "text|json|csv", "Output format; json prints one object per row (default: text)"}},
+          {"--output", "text|json|csv", "Output format; json prints one object per row (default: text)"},
+          yes_option},
          "The dialect is compatible with ksqlDB. "
          "Without --execute and --file, statements come from the shell or from a pipe. "
          "A script stops at its first error, with the exit code 1. "

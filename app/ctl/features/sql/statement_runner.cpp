@@ -10,6 +10,7 @@
 
 #include <filesystem>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <iostream>
 #include <set>
 
@@ -125,13 +126,29 @@ int StatementRunner::run_file(const std::string& path) {
     return code;
 }
 
+bool StatementRunner::confirm_script(const api::ExecuteSql& script) {
+    std::vector<std::string> sources;
+    for (const std::string& text : api::destructive_sql(api::split_sql(script.statement), script.variables)) {
+        const std::string source = api::sql_target(text);
+        if (api::sql_deletes_topic(text) && confirmed_deletions_.insert(source).second)
+            sources.push_back(source);
+    }
+
+    if (sources.empty()) return confirm_in_production(call_, {script.impact()});
+    return confirm(call_,
+                   fmt::format("Delete the topic of {} with all its records?", fmt::join(sources, ", ")),
+                   {script.impact()});
+}
+
 int StatementRunner::run_script(std::string_view text, const std::string& origin) {
     // A nested script is checked again, because it may be a pipe or may have changed.
-    if (running_scripts_ == 0) forget_typed_names();
+    if (running_scripts_ == 0) {
+        forget_typed_names();
+        confirmed_deletions_.clear();
+    }
     ScriptPreview preview{.variables = variables_};
     preview.add(text);
-    const api::ExecuteSql script{preview.statements, properties_, variables_};
-    if (!confirm_in_production(call_, {script.impact()})) return exit_failed;
+    if (!confirm_script({preview.statements, properties_, variables_})) return exit_failed;
 
     for (const api::SqlStatement& statement : api::split_sql(text)) {
         if (sql_interrupt) return exit_code_of_interrupt();

@@ -8,6 +8,7 @@
 #include "features/sql/api/sql_script.h"
 
 #include <atomic>
+#include <set>
 
 namespace ctl {
 
@@ -25,6 +26,8 @@ public:
 
 private:
     struct Place;
+    /// Asks before a script deletes a topic, and before a production context destroys anything.
+    bool confirm_script(const api::ExecuteSql& script);
     int run(const Place& place);
     int print_cursor(const api::SqlResultResponse& result, const Place& place);
     void explain_silence(const std::string& query_id, const std::string& statement);
@@ -33,6 +36,7 @@ private:
     BlockingSession& session_;
     api::SqlProperties properties_, variables_;
     ResultPrinter::Format format_ = ResultPrinter::Format::table;
+    std::set<std::string> confirmed_deletions_; ///< The streams and tables of the outermost script.
     int open_files_ = 0;
     int running_scripts_ = 0;
 };

@@ -42,6 +42,13 @@ std::vector<std::string> destructive_sql(const std::vector<SqlStatement>& script
     return found;
 }
 
+bool sql_deletes_topic(std::string_view statement) {
+    std::vector<SqlToken> tokens = sql_tokens_without_comments(statement);
+    std::erase_if(tokens, [](const SqlToken& token) { return token.is(";"); });
+    return tokens.size() > 2 && tokens.front().is("DROP") && tokens[tokens.size() - 2].is("DELETE") &&
+           tokens.back().is("TOPIC");
+}
+
 Impact ExecuteSql::impact() const {
     if (!sql_may_write(statement)) return {Effect::reads};
 

@@ -18,6 +18,9 @@ struct SqlStatement;
 /// Returns the statements that have Effect::destroys, with their variables replaced.
 std::vector<std::string> destructive_sql(const std::vector<SqlStatement>& script, SqlProperties variables);
 
+/// Whether it is a DROP with DELETE TOPIC.
+bool sql_deletes_topic(std::string_view statement);
+
 // ---- commands
 
 /// Starts or stops the managed servers. It downloads nothing, and the statements stay in the command topic.
