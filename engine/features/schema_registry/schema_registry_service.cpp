@@ -70,8 +70,14 @@ void SchemaRegistryService::update_reservation() {
 void SchemaRegistryService::start() {
     choice_for_next_start_.reset();
     if (!cluster_.layout.features.is_enabled(api::schema_registry_setting)) return client_.disconnect();
-    server_ =
-        std::make_shared<Server>(log_connection(), [this] { cluster_.control.post([this] { publish(); }); });
+
+    LogConnection connection = log_connection();
+    const auto max_id = max_id_file_.load(cluster_.data_dir.path());
+    if (!max_id) base::log::warn("cluster", "{}", max_id.error().detail);
+    connection.max_id = max_id ? *max_id : 0;
+
+    server_ = std::make_shared<Server>(std::move(connection),
+                                       [this] { cluster_.control.post([this] { publish(); }); });
     client_.connect(std::make_shared<ConfluentClient>(http::ClientRequest(),
                                                       std::bind_front(&Server::call, server_.get())));
     open_listeners();
@@ -83,6 +89,7 @@ void SchemaRegistryService::on_stopping() {
     client_.disconnect(cluster_.layout.features.is_enabled(api::schema_registry_setting)
                            ? router::not_running()
                            : no_registry());
+    (void)max_id_file_.save(server_->store().status().max_id);
     server_.reset();
     listeners_.clear();
     access_ = {};
@@ -91,6 +98,8 @@ void SchemaRegistryService::on_stopping() {
 
 void SchemaRegistryService::tick() {
     if (!server_) return;
+    (void)max_id_file_.save(server_->store().status().max_id); // After a failure, the next tick tries again.
+
     const auto topic = cluster_.state.topic_row(registry_topic);
     const std::pair log_end(topic ? topic->id : base::TopicId(), topic ? topic->records : 0);
     if (std::exchange(seen_log_end_, log_end) != log_end) server_->store().refresh();

@@ -3,6 +3,7 @@
 // open as the cluster's most open listener. Thread: control. Source: decision 0083.
 
 #include "features/schema_registry/client/schema_service.h"
+#include "features/schema_registry/max_id_file.h"
 #include "features/schema_registry/server/server.h"
 #include "session/local/services/local_admin_service.h"
 #include "session/local/services/security_service.h"
@@ -73,6 +74,7 @@ private:
     std::map<std::string, HelperLogin> helpers_; ///< By user name. The server's thread reads it.
     int localhost_attempts_ = 0;
     std::pair<base::TopicId, std::int64_t> seen_log_end_;
+    MaxIdFile max_id_file_;
     std::shared_ptr<Server> server_; ///< The only owner.
 };
 

@@ -89,7 +89,7 @@ bool belongs_to_cluster(const fs::path& entry) {
          {node_list_name, loss_list_name, event_history_name, binary_history_name, control_socket_name,
           account_file, remote_folder_marker, remote_generations_file, monitoring::store_name,
           monitoring::settings_name, replaced_quotas_file, admin::plan_journal_name, admin::plan_status_name,
-          router::template_file_name, ".turn", "audit.jsonl"})
+          router::template_file_name, ".turn", "audit.jsonl", "schema-ids.json"})
         if (name == known) return true;
     return is_numbered_name(name, "audit.", ".jsonl");
 }

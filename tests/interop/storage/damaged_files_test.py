@@ -152,6 +152,19 @@ class DamagedFiles(unittest.TestCase):
             listed = run_cli('group', 'list', '-d', self.data, code=1)
             self.assertIn('cannot list its groups', listed.stderr)
 
+    def test_a_schema_id_is_not_reused_after_its_topic_has_lost_it(self):
+        def register(subject, schema):
+            with Server('--data-dir', self.data, '--schema-registry') as server:
+                options = '--type', 'avro', '-o', 'json'
+                return json.loads(server.ctl('schema', 'register', subject, '-', *options, stdin=schema))[
+                    'id'
+                ]
+
+        self.assertEqual(register('celsius', '"int"'), 1)
+        segment = next(self.data.glob('broker-1/_schemas-0/*.log'))
+        os.truncate(segment, 0)
+        self.assertEqual(register('dollars', '"long"'), 2)
+
     def test_files_of_a_newer_build_are_reported_and_left_alone(self):
         for name in 'templates.yaml', 'watch.json', 'plan-journal.json':
             self.write(self.data / name, NEWER)

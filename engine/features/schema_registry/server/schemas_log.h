@@ -16,6 +16,7 @@ struct LogConnection {
     /// stale.
     std::function<base::TopicId()> topic_id;
     std::string cluster_id{};
+    std::int32_t max_id = 0; ///< No ID up to this one is assigned again, even if the topic has lost it.
 };
 
 /// Says how to go on when `_schemas` belongs to another registry (decision 0182).

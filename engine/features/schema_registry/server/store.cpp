@@ -27,6 +27,7 @@ Store::Store(LogConnection connection, std::function<void()> on_change)
       registrar_(state_,
                  [this] { return stopping_ || std::chrono::steady_clock::now() > evaluation_deadline_; }),
       log_(loop_, {std::bind_front(&Store::apply, this), [this] { on_reset(); }}) {
+    state_ = State(connection.max_id);
     state_.cluster_id = connection.cluster_id;
     reconnect(std::move(connection));
     refresh();
@@ -51,7 +52,9 @@ void Store::refresh() {
 
 StoreStatus Store::status() const {
     const std::lock_guard lock(mutex_);
-    return status_;
+    StoreStatus status = status_;
+    status.max_id = state_.max_id();
+    return status;
 }
 
 // ---- Requests

@@ -16,6 +16,7 @@ struct StoreStatus {
     std::int64_t revision = 0; ///< The number of changes to the state.
     std::string unavailable;   ///< Why the topic cannot be read or written now, or empty.
     std::string damage;        ///< Describes skipped or lost records, or is empty.
+    std::int32_t max_id = 0;   ///< The highest ID that was ever assigned.
 };
 
 class Store {
