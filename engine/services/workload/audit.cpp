@@ -40,6 +40,13 @@ Audit::ReadResult Audit::read(const std::string& group, const TopicPartition& pl
     return new_offset ? ReadResult::duplicate : ReadResult::redelivered;
 }
 
+std::optional<std::int64_t> Audit::next_offset(const std::string& group, const TopicPartition& place) const {
+    const std::lock_guard lock(mutex_);
+    const auto readers = read_.find(group);
+    if (readers == read_.end() || !readers->second.contains(place)) return std::nullopt;
+    return readers->second.at(place).offsets.last() + 1;
+}
+
 std::int64_t Audit::missing(const std::string& group, const TopicPartition& place) const {
     const std::lock_guard lock(mutex_);
 

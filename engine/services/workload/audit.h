@@ -38,6 +38,9 @@ public:
     ReadResult read(const std::string& group, const TopicPartition& place, std::int64_t offset,
                     const std::optional<RecordNumber>& number);
 
+    /// The offset after the highest one that the group has read. Unset if it has read none.
+    std::optional<std::int64_t> next_offset(const std::string& group, const TopicPartition& place) const;
+
     /// Counts the partition's acknowledged records that the group has passed without reading.
     std::int64_t missing(const std::string& group, const TopicPartition& place) const;
 

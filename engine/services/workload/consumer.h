@@ -37,6 +37,8 @@ private:
     PartitionQueues queues_;
     Offsets positions_; ///< Per assigned partition; -1 if unknown.
     bool paused_ = false;
+    /// A client was cut off before it could commit, so starting at the end would skip records.
+    bool has_lost_commits_ = false;
 };
 
 } // namespace workload

@@ -164,6 +164,18 @@ class ChangingBrokers(ClientTest):
         self.finish(producer)
         self.assertEqual(values(server), ['second'])
 
+    def test_a_workload_misses_nothing_if_plaintext_closes_before_its_first_commit(self):
+        server = self.enterContext(Server('--preset', 'single'))
+        server.ctl('topic', 'create', 'orders:1')
+        options = '--rate', '20', '--duration', '2min', '-o', 'json', *selection(server)
+        reports = map(json.loads, self.spawn('workload', 'run', 'orders', *options).stdout)
+        self.assertTrue(any(report['read'] > 0 for report in reports))
+
+        server.ctl('cluster', 'listeners', 'scram')
+        stored = len(values(server))
+        resumed = next(report for report in reports if report['read'] > stored)
+        self.assertEqual(resumed['missing'], 0)
+
     def test_a_workload_follows_when_plaintext_closes_and_opens(self):
         server = self.enterContext(Server('--preset', 'single'))
         server.ctl('topic', 'create', 'orders:1')
