@@ -208,14 +208,22 @@ void adapt_topics(const ResourcesResponse& dump, LocalDocument& clone) {
     }
 }
 
+/// The user of an HTTP URL without a password is usually a token.
+std::string mask_url_token(std::string url) {
+    if (!url.starts_with("http://") && !url.starts_with("https://")) return url;
+
+    const std::size_t start = url.find("//") + 2, end = url.find_first_of("/?:@", start);
+    if (end != url.npos && url[end] == '@') url.replace(start, end - start, base::secret_mask);
+    return url;
+}
+
 /// A masked value fails to log in. Leaving it out could widen access, as it would for the URL of a JWKS.
 void mask_broker_credentials(ClusterLayout& layout, std::vector<std::string>& notes) {
     std::vector<std::string> masked;
     for (auto& [key, value] : layout.broker_config) {
-        if (base::embedded_credentials(value).empty()) continue;
-
-        value = base::mask_secrets(value);
-        masked.push_back(key);
+        std::string hidden = mask_url_token(value);
+        if (!base::embedded_credentials(value).empty()) hidden = base::mask_secrets(hidden);
+        if (std::exchange(value, hidden) != hidden) masked.push_back(key);
     }
 
     if (masked.empty()) return;

@@ -103,6 +103,12 @@ class EnforcedSettings(unittest.TestCase):
         with self.serve('--config', 'ssl.client.auth=none') as server:
             self.assertEqual(set(server.ready['listeners']), {'tls'})
 
+    def test_a_dump_masks_a_token_that_is_the_user_of_a_url(self):
+        with self.serve('--config', 'sasl.oauthbearer.token.endpoint.url=https://hunter2@127.0.0.1:1/token'):
+            self.assertIn(
+                'https://********@127.0.0.1:1/token', run_cli('dump', '--data-dir', self.data).stdout
+            )
+
     def test_a_dump_masks_the_credentials_of_a_url_and_keeps_the_setting(self):
         key, url = 'sasl.oauthbearer.jwks.endpoint.url', 'https://ann:{0}@127.0.0.1:1/keys?access_token={0}'
         with self.serve('--config', f'{key}={url.format("hunter2")}'):
