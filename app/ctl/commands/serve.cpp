@@ -196,6 +196,8 @@ base::Result<Arguments, int> parse_serve(const Invocation& call) {
 
 /// A client with default settings would otherwise reach another cluster's data unnoticed.
 void warn_of_default_port_owner(const api::ClusterRow& cluster) {
+    if (!cluster.layout->listeners.plaintext) return; // The port needs that listener.
+
     const auto owner = local::DefaultPortFile().owner();
     if (std::error_code error; cluster.default_port.chosen || !owner || !exists(owner->data_dir, error))
         return;
