@@ -165,23 +165,15 @@ class StatusAccuracy(unittest.TestCase):
                 ((('fault', 'az', 'cut', 'a'),), 6),
                 ((('fault', 'disk', 'full', '1'),), 6),
                 ((('fault', 'az', 'cut', 'a'), ('fault', 'az', 'cut', 'b')), 1),
-                (
-                    (
-                        (
-                            'fault',
-                            'power-loss',
-                            '--yes',
-                        ),
-                    ),
-                    0,
-                ),
+                ((('fault', 'power-loss', '--yes'),), 0),
             ):
                 with self.subTest(faults=faults):
+                    # The power loss is last and is not healed, because it may lose records.
+                    fault_harness.run_ctl(self, self.folder, 'fault', 'heal')
+                    await_settled(self.folder)
                     for args in faults:
                         fault_harness.run_ctl(self, self.folder, *args)
                     self.await_agreement(running, faults, written)
-                    fault_harness.run_ctl(self, self.folder, 'fault', 'heal')
-                    await_settled(self.folder)
 
     def await_status(self, condition):
         until(lambda: condition(self.rows()), self.rows, TIMEOUT)
