@@ -127,6 +127,7 @@ class ShardReaderTest implements ShardReader.Api {
         hasTrimmed = true;
         ShardReader reader = start();
         assertEquals("", read(reader, 30));
+        assertTrue(warnings.get(0).endsWith("records may be lost."));
         sizes.put("d", 3);
         assertEquals("d3", read(reader, 2));
 

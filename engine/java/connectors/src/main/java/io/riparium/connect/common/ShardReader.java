@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads a stream of Kinesis or DynamoDB. A shard starts only when its parents have ended, which keeps the
@@ -172,8 +171,8 @@ public final class ShardReader implements SourceReader {
         if (iterator != null) return iterator;
 
         if (stored == null) {
-            LoggerFactory.getLogger(ShardReader.class).warn("The offset in {} of {} has expired. If the "
-                    + "connector was stopped for over 24 hours, reset its offsets.", shard, api.label());
+            warnings.accept("The offset in " + shard + " of " + api.label() + " has expired. That is normal "
+                    + "if it was quiet. If the connector did not run for 24 hours, records may be lost.");
         }
 
         // The last record of a quiet shard expires in due course, and the ones after it are newer.

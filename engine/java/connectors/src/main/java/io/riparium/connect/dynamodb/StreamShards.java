@@ -91,14 +91,16 @@ record StreamShards(DynamoDbStreamsClient client, String arn, ChangeEvents event
     public ShardReader.Batch records(String shard, String iterator) {
         var page = client
                 .getRecords(request -> request.shardIterator(iterator).limit(Math.min(limit, MAX_LIMIT)));
-        List<SourceRecord> records = page.records().stream()
-                .filter(record -> record.dynamodb().approximateCreationDateTime().toEpochMilli() >= startMs
-                        .getAsLong())
-                .map(record -> convert(shard, record)).toList();
-        var times = page.records().stream()
-                .mapToLong(record -> record.dynamodb().approximateCreationDateTime().toEpochMilli());
+        List<Record> changes =
+                page.records().stream().filter(record -> timeMs(record) >= startMs.getAsLong()).toList();
+        List<SourceRecord> records = changes.stream().map(record -> convert(shard, record)).toList();
+        var times = changes.stream().mapToLong(StreamShards::timeMs);
         return new ShardReader.Batch(records, page.nextShardIterator(), !page.records().isEmpty(),
                 times.summaryStatistics());
+    }
+
+    private static long timeMs(Record record) {
+        return record.dynamodb().approximateCreationDateTime().toEpochMilli();
     }
 
     private SourceRecord convert(String shard, Record record) {
