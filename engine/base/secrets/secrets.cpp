@@ -122,12 +122,9 @@ bool assigns_likely_secret(std::string_view statement) {
     constexpr std::string_view last_words[] = {"pw", "pass", "pin", "auth", "keyfile", "sas", "creds"};
     constexpr std::string_view kinds_of_key[] = {"sas", "auth", "license", "signing", "encryption", "shared"};
 
-    // Elsewhere, such as in `WHERE auth = 'failed'`, the name is a column.
-    constexpr std::string_view assigning_statements[] = {"define ", "set '", "source connector",
-                                                         "sink connector"};
+    // Elsewhere, as in `WHERE auth = 'failed'`, a name without single quotes is a column.
     const std::string lower = lower_case(statement);
-    if (std::ranges::none_of(assigning_statements, [&](auto start) { return lower.find(start) != npos; }))
-        return false;
+    const bool has_bare_options = lower.find("define") != npos || lower.find("connector") != npos;
 
     for (std::size_t sign = statement.find('='); sign != npos; sign = statement.find('=', sign + 1)) {
         const std::size_t quote = statement.find_first_not_of(' ', sign + 1);
@@ -135,7 +132,10 @@ bool assigns_likely_secret(std::string_view statement) {
             continue;
 
         std::string_view name = statement.substr(0, sign);
-        name = name.substr(0, name.find_last_not_of(" '\"`") + 1);
+        name = name.substr(0, name.find_last_not_of(' ') + 1);
+        if (!has_bare_options && !name.ends_with('\'')) continue;
+
+        name = name.substr(0, name.find_last_not_of("'\"`") + 1);
         const std::string word = take_last_word(name);
         if (std::ranges::count(last_words, word) > 0) return true;
         if (word == "key" && std::ranges::count(kinds_of_key, take_last_word(name)) > 0) return true;

@@ -108,12 +108,12 @@ private slots:
     }
 
     void a_statement_has_a_secret_if_it_assigns_one() {
-        for (const char* text :
-             {"SET 'aws.secret.key'='x';", "DEFINE token\n= 'my.token';", "DEFINE a = 'x://u:p@h';",
-              "DEFINE db_pw = 'x';", "CREATE SINK CONNECTOR c WITH ('db.pass' = 'x');",
-              "CREATE SINK CONNECTOR c WITH (`azure.sas.key`='x');",
-              "CREATE SOURCE CONNECTOR c WITH ('aws.secret.key.id' = 'x');",
-              "CREATE SINK CONNECTOR c WITH (\"connection.password\" = 'x');"})
+        for (const char* text : {"SET 'aws.secret.key'='x';", "DEFINE token\n= 'my.token';",
+                                 "DEFINE a = 'x://u:p@h';", "DEFINE db_pw = 'x';", "-- 'db.pass' = 'x'",
+                                 "SET'db.pass'='x';", "CREATE SINK CONNECTOR c WITH ('db.pass' = 'x');",
+                                 "CREATE SINK CONNECTOR c WITH (`azure.sas.key`='x');",
+                                 "CREATE SOURCE CONNECTOR c WITH ('aws.secret.key.id' = 'x');",
+                                 "CREATE SINK CONNECTOR c WITH (\"connection.password\" = 'x');"})
             QVERIFY2(base::statement_has_secret(text), text);
         QVERIFY(!base::statement_has_secret("SELECT * FROM a JOIN b ON a.token = b.token;"));
         QVERIFY(!base::statement_has_secret("SELECT * FROM a WHERE auth = 'failed' AND pin = 'A3';"));
