@@ -50,10 +50,11 @@ json::object read_node_list_object(platform::Disk& disk, const std::filesystem::
     return base::parse_object(content ? base::as_text(*content) : "").value_or(json::object());
 }
 
-/// The IAM listener does not count, because --aws opens it without the user's choice of listeners.
-bool opens_same_listeners(const api::ListenerPlan& one, const api::ListenerPlan& other) {
-    return std::ranges::all_of(api::listener_kinds, [&](api::ListenerKind kind) {
-        return kind == api::ListenerKind::iam || one.is_open(kind) == other.is_open(kind);
+/// An added IAM listener does not count, because --aws opens it without the user's choice of listeners.
+bool has_chosen_listeners(const api::ListenerPlan& running, api::ListenerPlan declared) {
+    declared.iam |= running.iam;
+    return std::ranges::any_of(api::listener_kinds, [&](api::ListenerKind kind) {
+        return running.is_open(kind) != declared.is_open(kind);
     });
 }
 
@@ -94,7 +95,7 @@ NodeList read(const json::value& from) {
 
     // The stored document spells out the defaults of its time. Today's default counts as an edit of the file,
     // and so closes plaintext, unless the user has chosen other listeners since.
-    if (!opens_same_listeners(list.layout->listeners, list.document->listeners))
+    if (has_chosen_listeners(list.layout->listeners, list.document->listeners))
         list.document = declared_layout(list);
     return list;
 }
