@@ -168,10 +168,6 @@ Text CopyForecast::obstacle(const Placement& placement, const Placement::Partiti
         }
 
         const auto is_overfilled = [&](const LogDirRow& disk) {
-            // New brokers with disks of their own also look alike. That may delay a move, but not refuse it.
-            const bool holds_other_files = disk.used > broker.in_sync_bytes + disk.size / 10;
-            if (empty() && !holds_other_files) return false;
-
             const double own = static_cast<double>(broker.incoming_bytes) + size;
             const double demand = own + together.extra_demand(placement, broker, disk);
             return !disk.cordoned && !stays_within(DiskLimit::planned, disk, demand);

@@ -310,14 +310,6 @@ private slots:
         VERIFY_EMPTY(rig.round().cancel);
     }
 
-    void a_large_partition_moves_to_three_new_brokers_with_empty_disks() {
-        Rig rig = external_rig(1, 0);
-        rig.partition(0).size = 6 * gigabyte;
-        rig.plan.moves[0].to = {4, 5, 6};
-        rig.start(5);
-        QCOMPARE(std::ssize(rig.round().start), 1);
-    }
-
     void a_lower_or_hidden_default_rate_holds_back_a_growing_copy() {
         const std::pair<std::int64_t, const char*> cases[]{{1'000, "would never finish"},
                                                            {api::unknown_throttle, "default throttle rate"}};
