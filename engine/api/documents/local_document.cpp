@@ -208,11 +208,11 @@ void adapt_topics(const ResourcesResponse& dump, LocalDocument& clone) {
     }
 }
 
-/// The user of an HTTP URL without a password is usually a token.
+/// The user of an HTTP URL can be a token too.
 std::string mask_url_token(std::string url) {
     if (!url.starts_with("http://") && !url.starts_with("https://")) return url;
 
-    const std::size_t start = url.find("//") + 2, end = url.find_first_of("/?:@", start);
+    const std::size_t start = url.find("//") + 2, end = url.find_first_of("/?@", start);
     if (end != url.npos && url[end] == '@') url.replace(start, end - start, base::secret_mask);
     return url;
 }

@@ -114,7 +114,9 @@ class EnforcedSettings(unittest.TestCase):
         with self.serve('--config', f'{key}={url.format("hunter2")}'):
             dump = run_cli('dump', '--data-dir', self.data, '-o', 'json')
 
-        self.assertEqual(json.loads(dump.stdout)['broker_config'][key], url.format('********'))
+        self.assertEqual(
+            json.loads(dump.stdout)['broker_config'][key], url.format('********').replace('ann:', '')
+        )
         self.assertIn(key, dump.stderr)
         self.assertNotIn('hunter2', dump.stdout + dump.stderr)
         self.assertEqual(pathlib.Path(self.data, 'nodes.json').stat().st_mode & 0o077, 0)
