@@ -73,7 +73,7 @@ void SchemaRegistryService::start() {
 
     LogConnection connection = log_connection();
     const auto max_id = max_id_file_.load(cluster_.data_dir.path());
-    if (!max_id) base::log::warn("cluster", "{}", max_id.error().detail);
+    max_id_problem_ = max_id ? "" : max_id.error().detail;
     connection.max_id = max_id ? *max_id : 0;
 
     server_ = std::make_shared<Server>(std::move(connection),
@@ -323,6 +323,7 @@ std::string SchemaRegistryService::current_problem() const {
             "The topic _schemas has cleanup.policy={}, so retention will delete schemas. Set it to compact.",
             topic->cleanup_policy);
     }
+    if (!max_id_problem_.empty()) return max_id_problem_;
     return status.damage.empty() ? listener_problem_ : status.damage;
 }
 

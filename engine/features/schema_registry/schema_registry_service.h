@@ -75,6 +75,7 @@ private:
     int localhost_attempts_ = 0;
     std::pair<base::TopicId, std::int64_t> seen_log_end_;
     MaxIdFile max_id_file_;
+    std::string max_id_problem_;     ///< Why that file cannot be read, or empty.
     std::shared_ptr<Server> server_; ///< The only owner.
 };
 

@@ -144,9 +144,10 @@ void Consumer::on_assigned(rd_kafka_topic_partition_list_t& partitions) {
     const KafkaPtr<rd_kafka_queue_t> records(rd_kafka_queue_get_consumer(client_->get()));
     for (auto& one : std::span(partitions.elems, partitions.elems + partitions.cnt)) {
         one.err = RD_KAFKA_RESP_ERR_NO_ERROR; // The list becomes the assignment.
-        if (one.offset < 0 && has_lost_commits_ && !plan_.from_beginning)
+        if (one.offset < 0 && has_lost_commits_ && !plan_.from_beginning) {
             one.offset =
                 context_.audit.next_offset(plan_.group, {one.topic, one.partition}).value_or(one.offset);
+        }
 
         positions_[{one.topic, one.partition}] = std::max<std::int64_t>(-1, one.offset);
         queues_.forward(client_->get(), one.topic, one.partition, records.get());

@@ -165,6 +165,11 @@ class DamagedFiles(unittest.TestCase):
         os.truncate(segment, 0)
         self.assertEqual(register('dollars', '"long"'), 2)
 
+        self.write(self.data / 'schema-ids.json', NEWER)
+        with Server('--data-dir', self.data, '--schema-registry'):
+            self.assertIn('schema-ids.json', run_cli('status', '--check', '-d', self.data, code=3).stdout)
+        self.assertEqual((self.data / 'schema-ids.json').read_text(), NEWER)
+
     def test_files_of_a_newer_build_are_reported_and_left_alone(self):
         for name in 'templates.yaml', 'watch.json', 'plan-journal.json':
             self.write(self.data / name, NEWER)
