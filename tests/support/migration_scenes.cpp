@@ -54,6 +54,7 @@ void cloneScene(WindowFixture& f) {
 void cloneProgressScene(WindowFixture& f) {
     cloneScene(f);
     dialogOver(f.window())->findChild<QLineEdit*>(u"folder"_s)->setText(f.dir().filePath(u"clone"_s));
+    dialogOver(f.window())->findChild<QLineEdit*>(u"masterKey"_s)->setText(f.dir().filePath(u"clone.key"_s));
     pressMigrationButton(f, "copyRecords");
     pressMigrationButton(f, "clone");
 
