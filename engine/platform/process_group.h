@@ -23,6 +23,7 @@ public:
         /// If this process dies, the time between SIGTERM and SIGKILL.
         base::Duration stop_timeout{};
         std::filesystem::path temporary_folder{}; ///< If this process dies, it is deleted after the program.
+        int input_descriptor = -1;                ///< If set, it is the standard input instead of `input`.
     };
 
     ProcessGroup() = default;

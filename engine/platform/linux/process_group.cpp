@@ -119,7 +119,9 @@ base::Result<> ProcessGroup::start(const CommandLine& command, const Options& op
     int ends[2] = {-1, -1};
     if (!open_socket_pair(ends)) return failure(errno);
     lifeline_ = Descriptor(ends[0]);
-    const Descriptor watchdog_input(ends[1]), input = memory_file(options.input);
+    const Descriptor watchdog_input(ends[1]);
+    const Descriptor input = options.input_descriptor >= 0 ? duplicate_descriptor(options.input_descriptor)
+                                                           : memory_file(options.input);
     const Descriptor output = open_pipe(output_), errors = open_pipe(error_output_);
     if (!input || !output || !errors) return failure(errno);
 
