@@ -1,8 +1,11 @@
 #include "serde/decoder.h"
 
+#include "base/text_decoder.h"
 #include "base/text_scan.h"
 #include "serde/avro/operations.h"
 #include "serde/byte_reader.h"
+#include "serde/cbor.h"
+#include "serde/compression.h"
 #include "serde/json_writer.h"
 #include "serde/message_pack.h"
 #include "serde/protobuf/wire_format.h"
@@ -23,9 +26,9 @@ Bytes utf8_prefix(Bytes bytes, std::size_t limit) {
     return bytes.first(end);
 }
 
-Decoded failure(Format format, const Problem& problem) {
+Decoded failure(Format format, const Problem& problem, std::string detail = {}) {
     Decoded decoded;
-    decoded.tried.push_back({format, problem});
+    decoded.tried.push_back({format, problem, std::move(detail)});
     return decoded;
 }
 
@@ -55,6 +58,28 @@ Decoded as_text(Format format, Bytes bytes, std::size_t limit) {
     Decoded decoded = make_decoded(format, std::string(base::as_text(head)), head.size() < bytes.size());
     decoded.json = format == Format::json;
     return decoded;
+}
+
+Decoded as_converted_text(Format conversion, std::string_view text, std::size_t limit) {
+    Decoded decoded = as_text(Format::text, base::as_bytes(text), limit);
+    if (!decoded.tried.empty()) return failure(conversion, {Why::not_text}, "the output is not valid UTF-8");
+    decoded.conversion = conversion;
+    return decoded;
+}
+
+Decoded decode_in_encoding(const std::string& encoding, Bytes bytes, std::size_t limit) {
+    const auto text = base::decode_text(base::as_text(bytes), encoding);
+    if (!text) return failure(Format::encoding, {Why::not_text}, "it is not text in " + encoding);
+    return as_converted_text(Format::encoding, *text, limit);
+}
+
+Decoded decode_with_command(const DecoderCommand& command, Bytes bytes, std::size_t limit) {
+    if (bytes.empty()) return {};
+    if (!command) return failure(Format::command, {Why::unexpected}, "this program has no decoder command");
+
+    const auto text = command(bytes);
+    if (!text) return failure(Format::command, {Why::unexpected}, text.error().detail);
+    return as_converted_text(Format::command, *text, limit);
 }
 
 Decoded decode_as_uuid(Bytes bytes) {
@@ -118,6 +143,35 @@ Decoded decode_json_frame(const Frame& frame, std::size_t limit) {
     return decode_frame(frame, any_json_schema(), limit);
 }
 
+/// Skips the indexes that select a message of the schema, which a frame has before the fields.
+Decoded decode_raw_protobuf_frame(const Frame& frame, std::size_t limit) {
+    const auto read = [&](ByteReader& in, JsonWriter& out) {
+        if (frame.framing == Framing::glue) in.varint();
+        if (frame.framing == Framing::confluent)
+            for (std::int64_t count = in.zigzag(); count > 0 && in.ok(); --count) in.varint();
+        protobuf::read_raw_message(in, out);
+    };
+
+    const bool is_supported = !frame.compressed && frame.framing != Framing::avro_single_object;
+    Decoded decoded = is_supported ? decode_structured(Format::protobuf_raw, frame.body, limit, read)
+                                   : failure(Format::protobuf_raw, {Why::no_schema});
+    decoded.frame = frame;
+    return decoded;
+}
+
+Decoded hex_dump(Bytes bytes, std::size_t limit) {
+    const Bytes head = bytes.first(std::min({bytes.size(), limit, Decoder::max_text_bytes / 2}));
+    return make_decoded(Format::hex, hex_of(head), head.size() < bytes.size());
+}
+
+Decoded with_hex_fallback(Decoded failed, Bytes bytes, std::size_t limit) {
+    Decoded hex = hex_dump(bytes, limit);
+    hex.tried = std::move(failed.tried);
+    hex.frame = failed.frame;
+    hex.schema = std::move(failed.schema);
+    return hex;
+}
+
 bool has_magnitude_between(double value, double lower, double upper) {
     return std::isfinite(value) && std::abs(value) >= lower && std::abs(value) < upper;
 }
@@ -156,10 +210,8 @@ Decoded Decoder::decode_as(Format format, Bytes bytes, std::size_t limit) const 
     case Format::text:
     case Format::json:
         return as_text(format, bytes, limit);
-    case Format::hex: {
-        const Bytes head = bytes.first(std::min({bytes.size(), limit, max_text_bytes / 2}));
-        return make_decoded(format, hex_of(head), head.size() < bytes.size());
-    }
+    case Format::hex:
+        return hex_dump(bytes, limit);
     case Format::uuid:
         return decode_as_uuid(bytes);
     case Format::int8:
@@ -191,6 +243,18 @@ Decoded Decoder::decode_as(Format format, Bytes bytes, std::size_t limit) const 
     case Format::protobuf:
         return schema_ ? decode_bare(*schema_, {bytes, message_}, limit)
                        : failure(format, {Why::no_schema, 0});
+    case Format::cbor:
+        return decode_structured(format, bytes, limit,
+                                 [](ByteReader& in, JsonWriter& out) { read_cbor(in, out); });
+    case Format::protobuf_raw:
+        return decode_structured(format, bytes, limit, protobuf::read_raw_message);
+    case Format::gzip:
+    case Format::zstd:
+        return failure(format, {Why::unexpected, 0}); // decode() handles a valid stream.
+    case Format::encoding:
+        return decode_in_encoding(spec_, bytes, limit);
+    case Format::command:
+        return decode_with_command(command_, bytes, limit);
     }
     return {};
 }
@@ -201,6 +265,12 @@ Decoded Decoder::auto_detect(Bytes bytes, std::size_t limit) const {
         return make_decoded(Format::text, std::string(base::as_text(head)), head.size() < bytes.size());
     if (is_uuid(bytes)) return decode_as_uuid(bytes);
     if (const auto number = guess_number_format(bytes)) return decode_as(*number, bytes, limit);
+
+    // To MessagePack, the start of a CBOR map is a lone string. A CBOR array could be its map or array,
+    // though.
+    const bool may_be_number = bytes.size() == 4 || bytes.size() == 8;
+    if (!may_be_number && starts_like_cbor(bytes))
+        if (Decoded cbor = decode_as(Format::cbor, bytes, limit); cbor.tried.empty()) return cbor;
 
     Decoded decoded;
     decoded.tried.push_back({Format::text, {Why::not_text, not_text(head).value_or(0)}});
@@ -229,6 +299,7 @@ std::optional<Decoded> Decoder::decode_framed(const Frame& frame, const DecodeCo
                                               std::size_t limit) const {
     if (schema_) return decode_frame(frame, *schema_, limit);
     if (format_ == Format::json) return decode_json_frame(frame, limit);
+    if (format_ == Format::protobuf_raw) return decode_raw_protobuf_frame(frame, limit);
     if (format_ != Format::automatic) return {};
 
     ResolvedSchemaPtr found = context.schemas ? context.schemas->find(frame.id, context.part) : nullptr;
@@ -242,6 +313,27 @@ std::optional<Decoded> Decoder::decode_framed(const Frame& frame, const DecodeCo
 }
 
 Decoded Decoder::decode(Bytes bytes, const DecodeContext& context, std::size_t limit) const {
+    const auto compression = detect_compression(bytes);
+    if (!compression || format_ == Format::hex || format_ == Format::command)
+        return decode_uncompressed(bytes, context, limit);
+
+    const auto content = decompress_payload(*compression, bytes);
+    if (!content) {
+        // A number can start with the magic number too.
+        Decoded plain = decode_uncompressed(bytes, context, limit);
+        if (!plain.tried.empty()) plain.tried = {content.error()};
+        return plain;
+    }
+
+    const Decoder automatic;
+    const Decoder& inner = format_ == *compression ? automatic : *this;
+    Decoded decoded = inner.decode_uncompressed(base::as_bytes(*content), context, limit);
+    if (!decoded.tried.empty()) decoded = with_hex_fallback(std::move(decoded), bytes, limit);
+    decoded.conversion = compression;
+    return decoded;
+}
+
+Decoded Decoder::decode_uncompressed(Bytes bytes, const DecodeContext& context, std::size_t limit) const {
     const auto frame = parse_frame(bytes, context.schema_header);
 
     // The rest of a bare value that starts with 00 can also match the schema, with other field values.
@@ -257,12 +349,7 @@ Decoded Decoder::decode(Bytes bytes, const DecodeContext& context, std::size_t l
     Decoded decoded = may_be_bare ? decode_as(format_, bytes, limit) : Decoded();
     if (may_be_bare && decoded.tried.empty()) return decoded;
     if (framed) decoded = std::move(*framed);
-
-    Decoded hex = decode_as(Format::hex, bytes, limit);
-    hex.tried = std::move(decoded.tried);
-    hex.frame = decoded.frame;
-    hex.schema = std::move(decoded.schema);
-    return hex;
+    return with_hex_fallback(std::move(decoded), bytes, limit);
 }
 
 std::optional<JsonTree> Decoded::tree() const {
@@ -273,7 +360,7 @@ std::optional<JsonTree> Decoded::tree() const {
 }
 
 bool Decoded::encodes_to(Bytes bytes) const {
-    if (!json || !frame || !schema || !schema->schema || frame->compressed) return false;
+    if (!json || conversion || !frame || !schema || !schema->schema || frame->compressed) return false;
     if (frame->framing != Framing::confluent && frame->framing != Framing::glue) return false;
     if (is_reversible) return true;
 
@@ -283,6 +370,9 @@ bool Decoded::encodes_to(Bytes bytes) const {
 }
 
 std::string phrase(const Decoded::FailedAttempt& attempt) {
+    if (!attempt.detail.empty()) return attempt.detail;
+
+    const bool is_protobuf = attempt.format == Format::protobuf || attempt.format == Format::protobuf_raw;
     const auto with_limit = [&](auto limit, std::string_view unit) {
         return fmt::format("{} (the limit is {} {})", phrase(attempt.problem), limit, unit);
     };
@@ -290,12 +380,12 @@ std::string phrase(const Decoded::FailedAttempt& attempt) {
     if (attempt.problem.why == Problem::Why::too_deep) {
         if (attempt.format == Format::json) return with_limit(JsonLimits().max_depth, "levels");
         if (attempt.format == Format::avro) return with_limit(avro::max_json_depth, "levels");
-        if (attempt.format == Format::protobuf) return with_limit(protobuf::max_message_depth, "levels");
+        if (is_protobuf) return with_limit(protobuf::max_message_depth, "levels");
         return with_limit(max_value_depth, "levels");
     }
     if (attempt.problem.why == Problem::Why::too_many_values) {
         if (attempt.format == Format::json) return with_limit(JsonLimits().max_nodes, "values");
-        if (attempt.format == Format::protobuf) return with_limit(protobuf::max_record_fields, "fields");
+        if (is_protobuf) return with_limit(protobuf::max_record_fields, "fields");
     }
     return phrase(attempt.problem);
 }

@@ -1,23 +1,33 @@
-// Parses decoder specs of the form FORMAT[:SCHEMA_FILE].
+// Parses decoder specs of the form FORMAT[:SCHEMA_FILE], or the name of a text encoding.
 
 #include "base/spelling.h"
+#include "base/text_decoder.h"
 #include "base/user_files.h"
 #include "serde/avro/avro_schema.h"
 #include "serde/avro/sibling_files.h"
 #include "serde/decoder.h"
 #include "serde/protobuf/protobuf_schema.h"
 
+#include <cctype>
 #include <filesystem>
 #include <iterator>
 
 namespace serde {
 namespace {
 
-constexpr std::string_view format_names[] = {"auto",      "text",     "json",     "hex",      "uuid",
-                                             "int8",      "int16",    "int32",    "int64",    "float",
-                                             "double",    "int16-le", "int32-le", "int64-le", "float-le",
-                                             "double-le", "msgpack",  "avro",     "protobuf"};
+constexpr std::string_view format_names[] = {
+    "auto",     "text",   "json",         "hex",      "uuid",     "int8",     "int16",     "int32",   "int64",
+    "float",    "double", "int16-le",     "int32-le", "int64-le", "float-le", "double-le", "msgpack", "avro",
+    "protobuf", "cbor",   "protobuf-raw", "gzip",     "zstd",     "encoding", "command"};
 static_assert(std::size(format_names) == static_cast<std::size_t>(last_format) + 1);
+
+DecoderCommand (*decoder_command_source)() = nullptr;
+
+bool is_encoding_name(std::string_view word) {
+    // ICU would take other characters for the path of a converter or for its options.
+    const auto is_plain = [](unsigned char c) { return std::isalnum(c) != 0 || c == '-' || c == '_'; };
+    return std::ranges::all_of(word, is_plain) && base::decode_text({}, std::string(word)).has_value();
+}
 
 base::Error spec_error(const std::string& what) {
     return {base::ErrorCategory::invalid_argument, what};
@@ -76,13 +86,23 @@ std::optional<Format> find_format(std::string_view wanted) {
     return index ? std::optional(static_cast<Format>(*index)) : std::nullopt;
 }
 
+void set_decoder_command_source(DecoderCommand (*source)()) {
+    decoder_command_source = source;
+}
+
 base::Result<Decoder> Decoder::from_spec(std::string_view spec) {
     const std::size_t colon = std::min(spec.find(':'), spec.size());
-    const auto format = find_format(spec.substr(0, colon));
-    if (!format) return spec_error("Unknown format " + std::string(spec.substr(0, colon)) + ".");
+    std::string_view file = spec.substr(std::min(colon + 1, spec.size()));
+
+    auto format = find_format(spec.substr(0, colon));
+    if (!format || format == Format::encoding) {
+        if (!is_encoding_name(spec))
+            return spec_error("Unknown format " + std::string(spec.substr(0, colon)) + ".");
+        format = Format::encoding;
+    }
+    if (format == Format::protobuf && colon == spec.size()) format = Format::protobuf_raw;
 
     const bool has_schema = *format == Format::avro || *format == Format::protobuf;
-    std::string_view file = spec.substr(std::min(colon + 1, spec.size()));
     if (has_schema == file.empty()) {
         return spec_error(
             std::string(name(*format)) +
@@ -91,6 +111,7 @@ base::Result<Decoder> Decoder::from_spec(std::string_view spec) {
 
     Decoder decoder(*format);
     decoder.spec_ = spec;
+    if (*format == Format::command && decoder_command_source) decoder.command_ = decoder_command_source();
 
     std::string unread;
     if (*format == Format::avro) {

@@ -55,7 +55,7 @@ public:
     /// Whether the payload may have data for the column that cell() did not find. Call it after cell().
     bool lacks_data(const RecordColumn& column) const {
         if (!decoded_ || tree_) return false;
-        return decoded_->cut || decoded_->is_undecodable_frame() ||
+        return decoded_->cut || decoded_->is_undecodable_frame() || decoded_->has_failed_conversion() ||
                (!column.path.empty() && decoded_->may_hide_fields());
     }
 

@@ -135,7 +135,7 @@ bool TextSearch::is_in(const Decoded& decoded, base::Bytes bytes) const {
 }
 
 bool TextSearch::may_be_hidden_in(const Decoded& decoded, base::Bytes bytes) const {
-    if (decoded.cut || decoded.is_undecodable_frame()) return true;
+    if (decoded.cut || decoded.is_undecodable_frame() || decoded.has_failed_conversion()) return true;
     return !decoded.tried.empty() && !asks_for_hex_ && !is_text_with_controls(base::as_text(bytes));
 }
 
@@ -154,8 +154,8 @@ bool TextSearch::is_in_payload(const RecordFields& record, RecordPart part,
 
     // A short binary key is usually an ID or a hash, which must not fail every search of the values.
     constexpr std::size_t max_id_bytes = 32;
-    const bool is_id =
-        part == RecordPart::key && bytes->size() <= max_id_bytes && !decoded->is_undecodable_frame();
+    const bool is_id = part == RecordPart::key && bytes->size() <= max_id_bytes &&
+                       !decoded->is_undecodable_frame() && !decoded->has_failed_conversion();
     if (undecodable && !is_id && may_be_hidden_in(*decoded, *bytes)) *undecodable = std::move(decoded);
     return false;
 }

@@ -31,8 +31,8 @@ void check(const ByteReader& in, JsonWriter& out) {
     }
 }
 
-void read_payload(base::Bytes bytes, Format format) {
-    const serde::Decoded decoded = Decoder(format).decode(bytes, limit);
+void read_payload(base::Bytes bytes, const Decoder& decoder) {
+    const serde::Decoded decoded = decoder.decode(bytes, limit);
     RIPARIUM_ASSERT(decoded.text.size() < 3 * limit + slack, "a decoder exceeded its limit");
     RIPARIUM_ASSERT(!decoded.json || decoded.tree(), "a decoder wrote invalid JSON");
 }
@@ -92,8 +92,8 @@ void read_anything(const std::uint8_t* data, std::size_t size) {
     const std::string text(base::as_text(rest));
 
     constexpr auto without_schema = static_cast<std::uint8_t>(Format::avro);
-    const auto what = static_cast<std::uint8_t>(data[0] % (without_schema + 5));
-    if (what < without_schema) return read_payload(rest, static_cast<Format>(what));
+    const auto what = static_cast<std::uint8_t>(data[0] % (without_schema + 10));
+    if (what < without_schema) return read_payload(rest, Decoder(static_cast<Format>(what)));
 
     switch (what - without_schema) {
     case 0:
@@ -104,6 +104,16 @@ void read_anything(const std::uint8_t* data, std::size_t size) {
         return read_with_protobuf(serde::ProtobufSchema::from_descriptors(first), second);
     case 3:
         return read_json(text);
+    case 4:
+        return read_payload(rest, Decoder(Format::cbor));
+    case 5:
+        return read_payload(rest, Decoder(Format::protobuf_raw));
+    case 6:
+        return read_payload(base::as_bytes("\x1f\x8b\x08" + text), Decoder(Format::gzip));
+    case 7:
+        return read_payload(base::as_bytes("\x28\xb5\x2f\xfd" + text), Decoder(Format::zstd));
+    case 8:
+        return read_payload(rest, *Decoder::from_spec(data[1] % 2 == 0 ? "shift_jis" : "utf-16le"));
     default:
         (void)serde::parse_json_record(text);
     }

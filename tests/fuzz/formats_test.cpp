@@ -23,6 +23,11 @@ private slots:
             R"({"type":"array","items":"long"})" + std::string("\x04\x02\x04\x00", 4),
             "syntax = \"proto3\"; message A { int64 a = 1; repeated A b = 2; }" +
                 std::string("\x08\x07\x12\x00", 4),
+            // CBOR, a Protobuf message, and gzip and zstd without their magic numbers.
+            QByteArray::fromHex("bf6161c48221c34201026162c1f93e0061639f7f6178fff6d903e801ffff").toStdString(),
+            QByteArray::fromHex("08960112034164611a0208011a0208022d0000c03f33080134").toStdString(),
+            QByteArray::fromHex("00000000000203ab564a54b232ac0500afac1b5607000000").toStdString(),
+            QByteArray::fromHex("20073900007b2261223a317d").toStdString(),
         };
 
         base::Rng rng(3);

@@ -102,6 +102,12 @@ EditablePayload make_editable(base::Bytes bytes, const Decoder& decoder, const D
     if (decoded.format == Format::hex) return editable_hex(bytes, why_undecodable(decoded));
     if (decoded.cut) return editable_hex(bytes, "its text would be too long");
 
+    // Text that equals its bytes, such as ASCII in Latin-1, would still be encoded as UTF-8 after an edit.
+    if (const Format outer = decoded.conversion.value_or(decoded.format); is_read_only(outer)) {
+        const std::string_view format = outer == Format::encoding ? decoder.spec() : name(outer);
+        return editable_hex(bytes, fmt::format("the format {} can be read but not written", format));
+    }
+
     PayloadEncoding encoding{.format = decoded.format, .frame = decoded.frame};
     const SchemaPtr schema = describe_schema(encoding, decoded, decoder, context);
     if (!schema && !decoded.frame && decoded.format != Format::message_pack)

@@ -96,9 +96,16 @@ EncodedBody body_without_schema(Format format, std::string_view text) {
     }
     case Format::avro:
     case Format::protobuf:
+        return SchemaError{fmt::format("{} needs a schema", name(format))};
+    case Format::cbor:
+    case Format::protobuf_raw:
+    case Format::gzip:
+    case Format::zstd:
+    case Format::encoding:
+    case Format::command:
         break;
     }
-    return SchemaError{fmt::format("{} needs a schema", name(format))};
+    return SchemaError{fmt::format("the format {} can only be read", name(format))};
 }
 
 EncodedBody body_with_schema(const Schema& schema, MessageIndex message, std::string_view text) {

@@ -74,6 +74,11 @@ public:
             json_ = storage_;
         }
 
+        if (decoded->conversion || is_read_only(decoded->format)) {
+            keep_bytes();
+            return;
+        }
+
         const auto frame =
             decoded->frame ? parse_frame(*bytes_, find_schema_header(record.headers, part)) : std::nullopt;
         const bool is_exact = frame ? describe_frame(*frame, *decoded) : describe_format(*decoded);

@@ -47,7 +47,59 @@ std::optional<std::uint64_t> parse_bits(std::string_view text) {
         return static_cast<std::uint64_t>(value);
 }
 
+std::optional<Problem> write_raw_message(base::Bytes bytes, JsonWriter& out, int depth);
+
+void write_raw_field(const WireField& field, JsonWriter& out, int depth) {
+    if (field.wire == WireType::varint) return out.integer(field.bits);
+
+    if (field.wire == WireType::sized || field.wire == WireType::group) {
+        // Many words are also valid messages. A readable message starts with field 1, whose tag is a line
+        // feed.
+        const bool is_text = field.bytes.empty() || (field.bytes[0] >= ' ' && is_readable(field.bytes));
+        if (is_text || write_raw_message(field.bytes, out, depth + 1).has_value()) out.bytes(field.bytes);
+        return;
+    }
+
+    // Only the schema knows which of the two readings is right.
+    const bool is_short = field.wire == WireType::fixed32;
+    out.open('{');
+    out.name(is_short ? "fixed32" : "fixed64");
+    out.integer(field.bits);
+    out.name(is_short ? "float" : "double");
+    if (is_short)
+        out.number(std::bit_cast<float>(static_cast<std::uint32_t>(field.bits)));
+    else
+        out.number(std::bit_cast<double>(field.bits));
+    out.close('}');
+}
+
+/// Writes nothing if the bytes are not a message.
+std::optional<Problem> write_raw_message(base::Bytes bytes, JsonWriter& out, int depth) {
+    WireReader reader(bytes);
+    const std::vector<WireField> fields = reader.read_message({}, reader.root(), depth);
+    if (reader.problem()) return reader.problem();
+
+    out.open('{');
+    for (auto field = fields.begin(); field != fields.end() && !out.full();) {
+        const auto end = std::ranges::upper_bound(field, fields.end(), field->number, {}, &WireField::number);
+        const bool is_repeated = end - field > 1;
+
+        out.name(std::to_string(field->number));
+        if (is_repeated) out.open('[');
+        for (; field != end && !out.full(); ++field) write_raw_field(*field, out, depth);
+        if (is_repeated) out.close(']');
+    }
+    out.close('}');
+    return {};
+}
+
 } // namespace
+
+void read_raw_message(ByteReader& in, JsonWriter& out) {
+    const std::size_t begin = in.at();
+    if (const auto problem = write_raw_message(in.take(in.left()), out, 0))
+        in.fail_at(problem->why, begin + problem->at);
+}
 
 WireType wire_type_of(FieldType type) {
     using enum FieldType;

@@ -2,6 +2,7 @@
 // Reads and writes Protobuf's binary encoding. Private to engine/serde. Source: "Encoding" at protobuf.dev.
 
 #include "serde/byte_reader.h"
+#include "serde/json_writer.h"
 #include "serde/protobuf/types.h"
 
 namespace serde::protobuf {
@@ -71,6 +72,10 @@ private:
 
 /// Returns the last occurrence of a field in a serialized message, or zero and empty if there is none.
 WireField last_field(base::Bytes message, std::uint32_t number);
+
+/// Converts the rest of `in` without a schema, like `protoc --decode_raw`. Members are named by their field
+/// number, and a field that occurs more than once is an array.
+void read_raw_message(ByteReader& in, JsonWriter& out);
 
 /// Formats a bool or a number of type `type`. Special values are "inf", "-inf" and "nan".
 std::string format_number(FieldType type, std::uint64_t bits);

@@ -84,9 +84,17 @@ std::string SchemaResolver::explain(const serde::Decoded& decoded) const {
             "for the value as text.",
             serde::JsonLimits().max_nodes, serde::JsonLimits().max_depth);
     }
+    if (!decoded.tried.empty() && serde::is_read_only(decoded.tried.front().format)) {
+        return fmt::format("The data cannot be read with the format {}: {}.",
+                           name(decoded.tried.front().format), phrase(decoded.tried.front()));
+    }
     if (!decoded.frame) {
         return "The data is binary or compressed, and names no schema. Choose the format that it was "
                "written in, or hex to search its bytes.";
+    }
+    if (decoded.conversion && !decoded.schema) {
+        return "A schema ID inside a compressed value is not looked up. Choose the schema's file as the "
+               "format.";
     }
     if (decoded.frame->framing == serde::Framing::avro_single_object)
         return "An Avro single object needs the schema file that it was written with.";
