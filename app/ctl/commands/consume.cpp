@@ -11,6 +11,7 @@
 #include "base/times.h"
 #include "kafka/client/group_reader.h"
 #include "kafka/client/record_formatter.h"
+#include "platform/decoder_command.h"
 #include "platform/descriptor.h"
 #include "platform/resources.h"
 #include "platform/signals.h"
@@ -125,6 +126,22 @@ void read_decoder(const Invocation& call, std::string_view option, std::optional
     into = std::move(*made);
 }
 
+/// Parses --decoder-command, after the formats. It is for values, unless a format is `command`.
+void read_decoder_command(const Invocation& call, std::optional<serde::Decoder>& key,
+                          std::optional<serde::Decoder>& value) {
+    const auto command_line = call.value("--decoder-command");
+    if (!command_line) return;
+
+    const auto is_command = [](const auto& it) { return it && it->format() == serde::Format::command; };
+    if (value && !is_command(value) && !is_command(key))
+        throw UsageError("--decoder-command needs --key-format command or --value-format command.");
+
+    constexpr std::chrono::seconds max_wait(30);
+    const serde::Decoder decoder(platform::make_decoder_command(*command_line, {max_wait, max_wait}));
+    if (is_command(value) || !is_command(key)) value = decoder;
+    if (is_command(key)) key = decoder;
+}
+
 void read_filter(const Invocation& call, ConsumeOptions& consume_options) {
     const serde::Decoder key = consume_options.output.key.value_or(serde::Decoder());
     const serde::Decoder value = consume_options.output.value.value_or(serde::Decoder());
@@ -200,6 +217,7 @@ ConsumeOptions parse_consume_options(const Invocation& call) {
     read_number(call, "--max-messages", consume_options.count);
     read_decoder(call, "--key-format", output.key);
     read_decoder(call, "--value-format", output.value);
+    read_decoder_command(call, output.key, output.value);
     read_filter(call, consume_options);
     read_writer(call, output);
     read_format(call, output);
@@ -421,8 +439,11 @@ Commands consume_commands() {
            "Print only records that match a filter, e.g. '$.status == \"shipped\" && $.total > 10'"},
           {"--key-format", "TYPE",
            "Decode keys as auto, text, json, int8 to int64, float, double (suffix -le for "
-           "little-endian), uuid, hex, msgpack, avro:FILE, protobuf:FILE or protobuf:FILE#MESSAGE"},
+           "little-endian), uuid, hex, msgpack, cbor, gzip, zstd, avro:FILE, protobuf, protobuf:FILE, "
+           "protobuf:FILE#MESSAGE, an encoding such as latin1, or command"},
           {"--value-format", "TYPE", "Decode values; takes the same types as --key-format"},
+          {"--decoder-command", "COMMAND",
+           "Decode values with this shell command, which answers each line of base64 with one line of text"},
           {"--raw", "", "Do not decode keys and values with the schema registry or as coordinator records"},
           {"--read-committed", "", "Print only committed records (default)"},
           {"--read-uncommitted", "",

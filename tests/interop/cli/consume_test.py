@@ -1,6 +1,7 @@
 """Tests the guards of `ripariumctl consume`, its memory, and a live tail through an outage."""
 
 import contextlib
+import gzip
 import json
 import os
 import pathlib
@@ -49,6 +50,37 @@ class Consume(unittest.TestCase):
             while chunk := os.read(ours, 4096):
                 shown += chunk
         return shown.decode()
+
+    def write_values(self, topic, *values):
+        self.server.ctl('topic', 'create', f'{topic}:1')
+        for value in values:
+            self.server.ctl('produce', topic, '--whole', stdin=value)
+
+    def test_compressed_values_and_cbor_are_detected(self):
+        self.write_values('packed', gzip.compress(b'{"name":"Ada"}'), b'\xa1\x64name\x63Ada')
+        for search in (('--grep', 'Ada'), ('--where', '$.name == "Ada"')):
+            found = self.consume('packed', *search, '--columns', '$.name').stdout
+            self.assertEqual(found.split(), ['$.name', 'Ada', 'Ada'])
+
+    def test_json_in_a_named_encoding_has_fields(self):
+        self.write_values('latin', '{"city":"Köln"}'.encode('latin-1'))
+        found = self.consume('latin', '--value-format', 'latin1', '--where', '$.city == "Köln"').stdout
+        self.assertEqual(found, '{"city":"Köln"}\n')
+
+    def test_one_decoder_command_serves_the_whole_scan(self):
+        self.write_values('custom', b'a', b'b')
+        counter = 'while read line; do echo "$((n += 1)) $line"; done'
+        self.assertEqual(self.consume('custom', '--decoder-command', counter).stdout, '1 YQ==\n2 Yg==\n')
+
+        failed = self.consume('custom', '--decoder-command', 'exit 3', '--grep', 'Ada', code=1)
+        self.assertIn('the decoder command exited with code 3', failed.stderr)
+
+    def test_a_step_of_a_scenario_cannot_start_a_decoder_command(self):
+        scenario = pathlib.Path(self.enterContext(Folder())) / 'scenario.json'
+        for option in ('--decoder-command cat', '--value-format command'):
+            scenario.write_text(json.dumps({'steps': [{'run': f'consume custom {option}'}]}))
+            refused = run_cli('scenario', 'describe', scenario, code=None)
+            self.assertIn('a decoder command needs approval', refused.stderr)
 
     def test_aborted_records_are_hidden_unless_they_are_asked_for_and_then_marked(self):
         self.write_transactions('paid', 'commit', 'abort', 'commit')

@@ -3,12 +3,24 @@
 #include "app/ctl/commands/quota.h"
 #include "app/ctl/output.h"
 #include "features/scenarios/api/scenario_file.h"
+#include "serde/decoder.h"
 #include "session/local/security/approval_store.h"
 
 #include <algorithm>
 #include <fmt/ranges.h>
 
 namespace ctl {
+namespace {
+
+bool starts_decoder_command(const Invocation& call) {
+    const auto names_command = [&](std::string_view option) {
+        const std::string spec = call.value(option).value_or("");
+        return serde::find_format(spec.substr(0, spec.find(':'))) == serde::Format::command;
+    };
+    return call.has("--decoder-command") || names_command("--key-format") || names_command("--value-format");
+}
+
+} // namespace
 
 base::Result<scenarios::ParsedCommand> parse_step_command(const std::vector<std::string>& words) {
     const auto invalid = [](std::string why) {
@@ -31,6 +43,8 @@ base::Result<scenarios::ParsedCommand> parse_step_command(const std::vector<std:
     }
 
     const Invocation& call = parsed.call;
+    if (starts_decoder_command(call)) return invalid("a decoder command needs approval. Use a shell step.");
+
     scenarios::ParsedCommand command;
     command.needs_json_option =
         !call.has("--output") && std::ranges::count(call.command->options, "--output", &Option::name) > 0;
