@@ -13,7 +13,9 @@
 #include "aws/types/riparium.h"
 #include "base/log.h"
 #include "platform/bundle.h"
+#include "platform/decoder_command.h"
 #include "platform/shutdown.h"
+#include "serde/decoder.h"
 #include "session/local/topology/document.h"
 #include "ui/core/models/log_source.h"
 #include "ui/core/panes/dialogs.h"
@@ -134,6 +136,7 @@ void openInitialClusters(app::Shell& shell, const Arguments& arguments) {
 int main(int argc, char** argv) {
     const platform::CrashReportOptions crashReport = app::crash_report_options("riparium");
     platform::install_crash_handlers(crashReport);
+    serde::set_decoder_command_source(platform::open_saved_decoder_command);
 
     QElapsedTimer since;
     since.start();

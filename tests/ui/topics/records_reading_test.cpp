@@ -119,6 +119,16 @@ private slots:
         const TopicViewSettings other(reader.context.cluster->name(), u"empty"_s);
         QCOMPARE(other.decoder(TopicViewSettings::key).format(), serde::Format::automatic);
     }
+    void a_workspace_file_cannot_choose_the_decoder_command() {
+        TopicViewSettings view(u"commands"_s, u"orders"_s);
+        VERIFY_CONTAINS(view.restore({.valueFormat = u"command"_s}), "only after you choose it"_L1);
+        QCOMPARE(view.decoder(TopicViewSettings::value).format(), serde::Format::automatic);
+
+        VERIFY_EMPTY(view.choose(TopicViewSettings::value, u"command"_s));
+        VERIFY_EMPTY(view.restore({.valueFormat = u"command"_s}));
+        QCOMPARE(view.decoder(TopicViewSettings::value).format(), serde::Format::command);
+        view.choose(TopicViewSettings::value, {});
+    }
     void a_decoding_failure_lists_the_formats_tried() {
         RecordsReadingFixture reader({rig::record(0, 1, "k", "plain")});
         reader.tab.viewSettings().choose(TopicViewSettings::value, u"msgpack"_s);

@@ -42,8 +42,8 @@ QString schemaMismatchText(base::Bytes bytes, std::optional<base::Bytes> header,
 
     const auto frame = serde::parse_frame(bytes, header);
     if (!frame || frame->framing == serde::Framing::avro_single_object) {
-        const bool isJson =
-            serde::Decoder(Format::json).decode(bytes, maxCheckedTextBytes).tree().has_value();
+        const serde::Decoded decoded = serde::Decoder(Format::json).decode(bytes, maxCheckedTextBytes);
+        const bool isJson = !decoded.conversion && decoded.tree();
         return isJson ? ui::FormatText::tr("It is plain JSON without a schema ID.")
                       : ui::FormatText::tr("It has no schema ID.");
     }
@@ -123,6 +123,17 @@ QString formatName(Format format) {
         return QStringLiteral("Avro");
     case Format::protobuf:
         return QStringLiteral("Protobuf");
+    case Format::cbor:
+        return QStringLiteral("CBOR");
+    case Format::protobuf_raw:
+        return FormatText::tr("Protobuf without a schema");
+    case Format::gzip:
+    case Format::zstd:
+        return qt(name(format));
+    case Format::encoding:
+        return FormatText::tr("Text in another encoding");
+    case Format::command:
+        return FormatText::tr("Decoder command");
     }
     return {};
 }
@@ -252,7 +263,9 @@ QString openTransactionText() {
 QString decodeFailureText(const serde::Decoded& decoded) {
     QStringList lines;
     for (const serde::Decoded::FailedAttempt& tried : decoded.tried) {
-        if (tried.problem.why != serde::Problem::Why::no_schema) {
+        if (!tried.detail.empty()) {
+            lines << FormatText::tr("Cannot decode: %1.").arg(qt(tried.detail));
+        } else if (tried.problem.why != serde::Problem::Why::no_schema) {
             lines
                 << FormatText::tr("Not %1: %2").arg(formatName(tried.format), problemMessage(tried.problem));
         } else if (decoded.frame) {

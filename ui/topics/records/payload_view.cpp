@@ -191,6 +191,7 @@ void PayloadView::showTree(Content& content) {
         QString title = decoded.tried.size() == 1 ? tr("Not valid %1").arg(formatName(first.format))
                                                   : tr("Unknown format");
         if (first.problem.why == serde::Problem::Why::no_schema) title = tr("Schema not available");
+        if (decoded.has_failed_conversion()) title = tr("Not decoded");
 
         noTree_->offer(u"document"_s, title, decodeFailureText(decoded),
                        settings_ ? tr("Decode as…") : QString(), [this] { chooseFormat(); });
@@ -208,7 +209,14 @@ void PayloadView::showFormat(const serde::Decoded& decoded) {
     const bool isJson = decoded.format == serde::Format::text && !json_.isEmpty();
     const QString failure = decodeFailureText(decoded);
     format_->setVisible(payload() && settings_);
-    format_->setText(isJson ? u"JSON"_s : formatName(decoded.format));
+    const QString content = isJson ? u"JSON"_s : formatName(decoded.format);
+    const bool hasEncoding = decoded.conversion == serde::Format::encoding && settings_;
+    if (hasEncoding)
+        format_->setText(u"%1 · %2"_s.arg(qt(settings_->decoder(part_).spec()), content));
+    else if (decoded.conversion && decoded.tried.empty())
+        format_->setText(u"%1 · %2"_s.arg(formatName(*decoded.conversion), content));
+    else
+        format_->setText(content);
     format_->setToolTip(failure.isEmpty() ? tr("Decode with another format") : failure);
 
     schema_ = decoded.schema;

@@ -1,5 +1,6 @@
 #include "ui/topics/records/record_view_menu.h"
 
+#include "platform/decoder_command.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/style/format.h"
 #include "ui/topics/records/format_text.h"
@@ -38,6 +39,62 @@ void addFormat(QMenu* menu, QActionGroup* group, TopicViewSettings* reading, Par
                                   ? QString()
                                   : QString::fromLatin1(word.data(), static_cast<qsizetype>(word.size())));
     });
+}
+
+/// Adds a format that the user describes in a dialog.
+void addPromptedFormat(QMenu* menu, QActionGroup* group, const QString& text, bool isChosen,
+                       TopicViewSettings* reading, const std::function<void()>& prompt) {
+    QAction* action = menu->addAction(text);
+    action->setCheckable(true);
+    action->setChecked(isChosen);
+    group->addAction(action);
+    QObject::connect(action, &QAction::triggered, reading, prompt);
+}
+
+void promptForEncoding(TopicViewSettings* reading, Part part, QWidget* window) {
+    auto* dialog = new DialogFrame(formatName(Format::encoding), {}, window);
+
+    const serde::Decoder& now = reading->decoder(part);
+    QLineEdit* encoding = dialog->form().addLine(
+        RecordViewMenu::tr("Encoding"), now.format() == Format::encoding ? qt(now.spec()) : QString(),
+        QStringLiteral("windows-1252"));
+    dialog->form().addRule(encoding, [encoding] {
+        const std::string spec = encoding->text().trimmed().toStdString();
+        const bool isEncoding =
+            !spec.contains(':') && !serde::find_format(spec) && serde::Decoder::from_spec(spec);
+        return isEncoding
+                   ? QString()
+                   : RecordViewMenu::tr("Use a name such as latin1, windows-1252, utf-16le or shift_jis.");
+    });
+
+    dialog->setSubmit(RecordViewMenu::tr("Decode"),
+                      [=] { dialog->finish(reading->choose(part, encoding->text().trimmed())); });
+    QObject::connect(reading, &QObject::destroyed, dialog, &QDialog::reject);
+    dialog->openStandalone();
+}
+
+void promptForCommand(TopicViewSettings* reading, Part part, QWidget* window) {
+    auto* dialog = new DialogFrame(
+        formatName(Format::command),
+        RecordViewMenu::tr(
+            "The command runs with your permissions. It must answer each line of base64 with one "
+            "line of JSON or text, and flush its output. All topics share one command."),
+        window);
+
+    QLineEdit* command =
+        dialog->form().addLine(RecordViewMenu::tr("Shell command"), qt(platform::saved_decoder_command()),
+                               QStringLiteral("python3 ~/decode.py"));
+    command->setFont(style::font(style::Text::mono));
+    dialog->form().addRule(command, [command] {
+        return command->text().trimmed().isEmpty() ? RecordViewMenu::tr("Enter a command.") : QString();
+    });
+
+    dialog->setSubmit(RecordViewMenu::tr("Decode"), [=] {
+        const auto saved = platform::save_decoder_command(command->text().trimmed().toStdString());
+        dialog->finish(saved ? reading->choose(part, qt(name(Format::command))) : qt(saved.error().detail));
+    });
+    QObject::connect(reading, &QObject::destroyed, dialog, &QDialog::reject);
+    dialog->openStandalone();
 }
 
 /// Adds the current schema, if any, and an action to choose another.
@@ -140,9 +197,17 @@ void fillFormatMenu(QMenu* menu, TopicViewSettings* reading, Part part, QWidget*
          ++format)
         addFormat(numbers, group, reading, part, static_cast<Format>(format));
 
-    addFormat(menu, group, reading, part, Format::message_pack);
+    const Format chosen = reading->decoder(part).format();
+    addPromptedFormat(menu, group, RecordViewMenu::tr("Text in another encoding…"),
+                      chosen == Format::encoding, reading, [=] { promptForEncoding(reading, part, window); });
+    for (const Format format : {Format::gzip, Format::zstd, Format::message_pack, Format::cbor})
+        addFormat(menu, group, reading, part, format);
+
     addSchemaFormat(menu, group, reading, part, Format::avro, window);
     addSchemaFormat(menu, group, reading, part, Format::protobuf, window);
+    addFormat(menu, group, reading, part, Format::protobuf_raw);
+    addPromptedFormat(menu, group, RecordViewMenu::tr("Decoder command…"), chosen == Format::command, reading,
+                      [=] { promptForCommand(reading, part, window); });
 }
 
 void promptForColumn(TopicViewSettings* reading, QWidget* window) {

@@ -35,13 +35,20 @@ RecordDisplay TopicViewSettings::display() const {
 
 QString TopicViewSettings::restore(const RecordDisplay& saved) {
     QString problem;
-    const auto load = [&](const QString& spec) {
+    const auto load = [&](const QString& spec, const QString& ownChoice) {
         auto made = serde::Decoder::from_spec(spec.toStdString());
-        if (!made) problem = qt(made.error().detail);
-        return made ? std::move(*made) : serde::Decoder();
+        if (!made) {
+            problem = qt(made.error().detail);
+        } else if (made->format() == serde::Format::command && spec != ownChoice) {
+            // `saved` may come from someone else's workspace file.
+            problem = tr("A decoder command runs only after you choose it for this topic.");
+        } else {
+            return std::move(*made);
+        }
+        return serde::Decoder();
     };
-    decoder_.keys = load(saved.keyFormat);
-    decoder_.values = load(saved.valueFormat);
+    decoder_.keys = load(saved.keyFormat, settings::keyFormat.of(settingName_).get());
+    decoder_.values = load(saved.valueFormat, settings::valueFormat.of(settingName_).get());
 
     columns_ = saved.columns.mid(0, maxFieldColumns);
     columns_.removeDuplicates();
