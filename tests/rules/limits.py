@@ -37,6 +37,8 @@ Nesting of MessagePack | serde/byte_reader.h | max_value_depth
 Decoded text | serde/decoder.h | max_text_bytes
 Decoded text | serde/decoder.cpp | min_limit max_expansion
 A payload that | serde/schema/framing.h | max_inflated_bytes
+An answer of | platform/decoder_command.cpp | max_answer_bytes
+Waiting for the saved | platform/decoder_command.h | longest_wait refill
 A filter | serde/filter_parser.cpp | max_filter_nesting max_filter_nodes max_filter_regexes
 Keys, when | kafka/client/scan/scan.h | max_key_bytes
 A page in | ../ui/topics/records/records_view_state.h | maxPageSize
