@@ -132,10 +132,13 @@ Format format_of_schema(const Schema& schema) {
     return schema.type() == SchemaType::avro ? Format::avro : Format::protobuf;
 }
 
-Decoded decode_bare(const Schema& schema, BarePayload payload, std::size_t limit) {
-    return decode_structured(
-        format_of_schema(schema), payload.bytes, limit,
-        [&](ByteReader& in, JsonWriter& out) { schema.decode(in, out, payload.message); });
+Decoded decode_bare(const Schema& schema, BarePayload payload, std::size_t limit,
+                    const MemberSet* members = nullptr) {
+    return decode_structured(format_of_schema(schema), payload.bytes, limit,
+                             [&](ByteReader& in, JsonWriter& out) {
+                                 out.set_needed_members(members);
+                                 schema.decode(in, out, payload.message);
+                             });
 }
 
 /// The output of a JSON Schema serializer can be read without its schema.
@@ -285,19 +288,19 @@ Decoded Decoder::auto_detect(Bytes bytes, std::size_t limit) const {
     return decoded;
 }
 
-Decoded decode_frame(const Frame& frame, const Schema& schema, std::size_t limit) {
+Decoded decode_frame(const Frame& frame, const Schema& schema, std::size_t limit, const MemberSet* members) {
     std::vector<base::Byte> storage;
     const auto payload = unframe(frame, schema, storage);
     const auto* problem = std::get_if<Problem>(&payload);
     Decoded decoded = problem ? failure(format_of_schema(schema), *problem)
-                              : decode_bare(schema, std::get<BarePayload>(payload), limit);
+                              : decode_bare(schema, std::get<BarePayload>(payload), limit, members);
     decoded.frame = frame;
     return decoded;
 }
 
 std::optional<Decoded> Decoder::decode_framed(const Frame& frame, const DecodeContext& context,
                                               std::size_t limit) const {
-    if (schema_) return decode_frame(frame, *schema_, limit);
+    if (schema_) return decode_frame(frame, *schema_, limit, context.members);
     if (format_ == Format::json) return decode_json_frame(frame, limit);
     if (format_ == Format::protobuf_raw) return decode_raw_protobuf_frame(frame, limit);
     if (format_ != Format::automatic) return {};
@@ -305,7 +308,8 @@ std::optional<Decoded> Decoder::decode_framed(const Frame& frame, const DecodeCo
     ResolvedSchemaPtr found = context.schemas ? context.schemas->find(frame.id, context.part) : nullptr;
     const bool has_schema = found && found->schema;
     Decoded decoded =
-        has_schema ? decode_frame(frame, *found->schema, limit) : decode_json_frame(frame, limit);
+        has_schema ? decode_frame(frame, *found->schema, limit, frame.doubtful ? nullptr : context.members)
+                   : decode_json_frame(frame, limit);
     if (!has_schema && !decoded.text.starts_with('{') && !decoded.text.starts_with('['))
         decoded.tried = {{Format::avro, {Why::no_schema, 0}}};
     decoded.schema = std::move(found);

@@ -5,6 +5,7 @@
 #include "base/bytes.h"
 #include "base/result.h"
 #include "serde/json_tree.h"
+#include "serde/member_set.h"
 #include "serde/schema/framing.h"
 #include "serde/schema/schema_cache.h"
 
@@ -97,6 +98,7 @@ struct DecodeContext {
     const SchemaCache* schemas = nullptr;
     std::optional<base::Bytes> schema_header; ///< See find_schema_header().
     RecordPart part = RecordPart::value;
+    const MemberSet* members = nullptr; ///< If set, the text of a framed payload may lack the other members.
 };
 
 class Decoder {
@@ -149,6 +151,7 @@ private:
 };
 
 /// Converts a framed payload to JSON. On failure, `tried` has the problem and the text is empty.
-Decoded decode_frame(const Frame& frame, const Schema& schema, std::size_t limit = Decoder::max_text_bytes);
+Decoded decode_frame(const Frame& frame, const Schema& schema, std::size_t limit = Decoder::max_text_bytes,
+                     const MemberSet* members = nullptr);
 
 } // namespace serde

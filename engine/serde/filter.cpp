@@ -1,6 +1,7 @@
 #include "serde/filter.h"
 
 #include "base/json/literals.h"
+#include "base/text_scan.h"
 #include "base/utf8.h"
 
 #include <charconv>
@@ -28,6 +29,11 @@ std::optional<int> compare_as_numbers(std::string_view a, std::string_view b) {
     const auto whole_a = parse_filter_number<std::int64_t>(a), whole_b = parse_filter_number<std::int64_t>(b);
     if (whole_a && whole_b) return three_way_compare(*whole_a, *whole_b);
 
+    // Rounding keeps the order of two numbers, so only those that round alike need more digits.
+    const auto rough_a = parse_filter_number<double>(a), rough_b = parse_filter_number<double>(b);
+    if (rough_a && rough_b && (*rough_a < *rough_b || *rough_a > *rough_b))
+        return three_way_compare(*rough_a, *rough_b);
+
     const auto real_a = parse_filter_number<long double>(a), real_b = parse_filter_number<long double>(b);
     if (!real_a || !real_b || std::isnan(*real_a) || std::isnan(*real_b)) return {};
 
@@ -46,6 +52,10 @@ bool spells_kind(const Scalar& value, ValueKind kind) {
     return kind == ValueKind::structure && (value.text.starts_with('{') || value.text.starts_with('['));
 }
 
+bool is_ascii_text(std::string_view text) {
+    return base::size_before<base::byte_tests::non_ascii>(text) == text.size();
+}
+
 /// Returns nullopt if the types cannot be compared.
 std::optional<int> compare_typed(const Scalar& a, const Scalar& b) {
     if (a.kind == ValueKind::number || b.kind == ValueKind::number)
@@ -56,6 +66,9 @@ std::optional<int> compare_typed(const Scalar& a, const Scalar& b) {
         return {};
 
     const bool is_json = a.kind == ValueKind::structure || b.kind == ValueKind::structure;
+    if (!is_json && is_ascii_text(a.text) && is_ascii_text(b.text))
+        return three_way_compare(a.text.compare(b.text), 0);
+
     const auto normal = [is_json](const Scalar& it) {
         std::string text = normalized(it.text, {.unescape = is_json});
         if (is_json) remove_json_spacing(text);
@@ -131,124 +144,148 @@ int compare(const Scalar& a, const Scalar& b) {
     return three_way_compare(a.text.compare(b.text), 0);
 }
 
-/// The record under evaluation. Its key and value are decoded lazily, at most once.
+/// The record under evaluation, and what could not be decoded in it.
 class Filter::LazyRecord {
 public:
-    LazyRecord(const Filter& filter, const RecordFields& record, bool reports_undecodable)
-        : filter_(filter), record_(record), reports_undecodable_(reports_undecodable) {}
+    /// `undecodable` may be null.
+    LazyRecord(ParsedRecord& record, std::optional<Decoded>* undecodable)
+        : record_(record), undecodable_(undecodable) {}
 
-    const std::optional<Decoded>& undecodable() const { return undecodable_; }
+    bool has_undecodable() const { return has_undecodable_; }
+    void stop_reporting() { undecodable_ = nullptr; }
 
-    /// Whether the operand is a field of a key or value that cannot be decoded. If so, sets undecodable().
+    /// Whether the operand is a field of a key or value that cannot be decoded. If so, reports that.
     bool is_unknown(const Operand& operand) {
-        const bool is_in_payload = operand.root == Root::key || operand.root == Root::value;
-        if (!reports_undecodable_ || !is_in_payload || operand.path.empty()) return false;
+        if (!undecodable_ || !is_in_payload(operand) || operand.path.empty()) return false;
 
-        const DecodedPayload& part = payload(operand.root == Root::key ? RecordPart::key : RecordPart::value);
-        const bool is_opaque = part.decoded && !part.tree && part.decoded->may_hide_fields();
-        if (is_opaque) undecodable_ = part.decoded;
-        return is_opaque;
+        ParsedPayload& part = payload_of(operand);
+        return part.hides_fields() && report(part);
     }
 
-    /// Whether the node looks for a constant in a whole key or value that cannot be decoded. If so, sets
-    /// undecodable().
+    /// Whether the node looks for a constant in a whole key or value that cannot be decoded. If so, reports
+    /// that.
     bool may_hide_constant(const Node& node) {
-        const bool is_payload =
-            (node.a.root == Root::key || node.a.root == Root::value) && node.a.path.empty();
+        const bool is_payload = is_in_payload(node.a) && node.a.path.empty() && !node.a.is_type;
         const bool has_constant = node.b.root == Root::constant && node.b.constant.kind != ValueKind::null;
-        if (!reports_undecodable_ || !is_payload || !has_constant) return false;
+        if (!undecodable_ || !is_payload || !has_constant) return false;
 
-        const DecodedPayload& part = payload(node.a.root == Root::key ? RecordPart::key : RecordPart::value);
-        const bool may_hide = part.decoded && node.search.may_be_hidden_in(*part.decoded, part.bytes);
-        if (may_hide) undecodable_ = part.decoded;
-        return may_hide;
+        ParsedPayload& part = payload_of(node.a);
+        return !part.is_null() && node.search.may_be_hidden_in(part.decoded(), part.bytes()) && report(part);
     }
 
     /// Calls the predicate for each value of the operand. Returns true at the first match.
     template <class ScalarPredicate>
     bool any(const Operand& operand, const ScalarPredicate& use) {
+        if (!operand.is_type) return any_value(operand, use);
+
+        bool exists = false;
+        const auto use_type = [&](const Scalar& type) {
+            exists = true;
+            return use(type);
+        };
+        return any_value(operand, use_type) || (!exists && use(name_of(ValueType::missing)));
+    }
+
+private:
+    static bool is_in_payload(const Operand& it) { return it.root == Root::key || it.root == Root::value; }
+    static Scalar name_of(ValueType type) { return {ValueKind::text, std::string(name(type))}; }
+    static Scalar number(const Operand& operand, std::int64_t value) {
+        return operand.is_type ? name_of(ValueType::number)
+                               : Scalar{ValueKind::number, std::to_string(value)};
+    }
+
+    static Scalar whole(ParsedPayload& part) {
+        if (part.is_null()) return {ValueKind::null, "null"};
+
+        const JsonTree* const tree = part.tree();
+        const Decoded& decoded = part.decoded();
+        Scalar value = tree ? scalar_of(*tree, 0) : Scalar{ValueKind::text, decoded.text};
+        value.is_also_text = tree && decoded.format == Format::text && value.kind != ValueKind::structure;
+        value.payload = &decoded;
+        value.bytes = part.bytes();
+        return value;
+    }
+
+    bool report(ParsedPayload& part) {
+        if (undecodable_) *undecodable_ = part.decoded();
+        return has_undecodable_ = true;
+    }
+
+    ParsedPayload& payload_of(const Operand& operand) {
+        ParsedPayload& part =
+            record_.payload(operand.root == Root::key ? RecordPart::key : RecordPart::value);
+        const bool is_opaque = !part.is_null() && !part.tree() && part.decoded().is_undecodable_frame();
+        if (is_opaque) report(part);
+        return part;
+    }
+
+    template <class ScalarPredicate>
+    bool any_value(const Operand& operand, const ScalarPredicate& use) {
+        const RecordFields& fields = record_.fields();
         switch (operand.root) {
         case Root::constant:
             return use(operand.constant);
         case Root::value:
-            return any_in_payload(payload(RecordPart::value), operand.path, use);
         case Root::key:
-            return any_in_payload(payload(RecordPart::key), operand.path, use);
+            return any_in_payload(payload_of(operand), operand, use);
         case Root::header:
-            for (const auto& [name, bytes] : record_.headers) {
-                if (name != operand.constant.text) continue;
-                const DecodedPayload header(bytes ? std::optional(decode_header(*bytes)) : std::nullopt,
-                                            bytes);
-                if (any_in_payload(header, operand.path, use)) return true;
+            for (const auto& [header_name, bytes] : fields.headers) {
+                if (header_name != operand.constant.text) continue;
+                ParsedPayload header;
+                header.reset_to_header(bytes);
+                if (any_in_payload(header, operand, use)) return true;
             }
             return false;
         case Root::partition:
-            return use(number(record_.partition));
+            return use(number(operand, fields.partition));
         case Root::offset:
-            return use(number(record_.offset));
+            return use(number(operand, fields.offset));
         case Root::timestamp:
-            return use(number(record_.timestamp_ms));
+            return use(number(operand, fields.timestamp_ms));
+        case Root::size:
+            return use(number(operand, fields.size()));
         }
         return false;
     }
 
-private:
-    struct DecodedPayload {
-        DecodedPayload(std::optional<Decoded> result, std::optional<base::Bytes> source)
-            : decoded(std::move(result)), tree(decoded ? decoded->tree() : std::nullopt),
-              bytes(source.value_or(base::Bytes())) {}
-
-        Scalar whole() const {
-            if (!decoded) return {Scalar::Kind::null, "null"};
-
-            Scalar value = tree ? scalar_of(*tree, 0) : Scalar{Scalar::Kind::text, decoded->text};
-            value.is_also_text =
-                tree && decoded->format == Format::text && value.kind != ValueKind::structure;
-            value.payload = &*decoded;
-            value.bytes = bytes;
-            return value;
-        }
-
-        std::optional<Decoded> decoded;
-        std::optional<JsonTree> tree;
-        base::Bytes bytes;
-    };
-
-    static Scalar number(std::int64_t value) { return {Scalar::Kind::number, std::to_string(value)}; }
-
-    const DecodedPayload& payload(RecordPart part) {
-        std::optional<DecodedPayload>& cached = part == RecordPart::key ? key_ : value_;
-        if (cached) return *cached;
-
-        auto decoded = record_.decode(part, part == RecordPart::key ? filter_.key_ : filter_.value_);
-        if (decoded && decoded->is_undecodable_frame()) undecodable_ = decoded;
-        return cached.emplace(std::move(decoded), record_.payload(part));
-    }
-
     template <class ScalarPredicate>
-    static bool any_in_payload(const DecodedPayload& part, const JsonPath& path, const ScalarPredicate& use) {
-        if (path.empty()) return use(part.whole());
-        return part.tree &&
-               path.any(*part.tree, [&](std::uint32_t node) { return use(scalar_of(*part.tree, node)); });
+    static bool any_in_payload(ParsedPayload& part, const Operand& operand, const ScalarPredicate& use) {
+        std::string storage;
+        if (operand.path.empty())
+            return use(operand.is_type ? name_of(part.whole(storage).type) : whole(part));
+
+        const JsonTree* const tree = part.tree();
+        const auto use_node = [&](std::uint32_t node) {
+            return use(operand.is_type ? name_of(value_at(*tree, node, storage).type)
+                                       : scalar_of(*tree, node));
+        };
+        return tree && operand.path.any(*tree, std::cref(use_node));
     }
 
-    const Filter& filter_;
-    const RecordFields& record_;
-    bool reports_undecodable_;
-    std::optional<DecodedPayload> key_, value_;
-    std::optional<Decoded> undecodable_;
+    ParsedRecord& record_;
+    std::optional<Decoded>* undecodable_;
+    bool has_undecodable_ = false;
 };
 
 bool Filter::matches(const RecordFields& record, std::optional<Decoded>* undecodable,
                      FilterEvidence* evidence) const {
-    LazyRecord subject(*this, record, undecodable != nullptr);
+    ParsedRecord parsed(key_, value_);
+    parsed.reset(record);
+    return matches(parsed, undecodable, evidence);
+}
+
+bool Filter::matches(ParsedRecord& record, std::optional<Decoded>* undecodable,
+                     FilterEvidence* evidence) const {
+    if (undecodable) undecodable->reset();
+    LazyRecord subject(record, undecodable);
     const bool matched = evaluate(nodes_.size() - 1, subject);
-    if (undecodable) *undecodable = subject.undecodable();
     if (!evidence) return matched;
 
+    // Only the comparisons that have decided the result can have hidden a match.
+    subject.stop_reporting();
     collect_evidence(subject, *evidence);
     // A record that cannot be decoded may have any field.
-    if (matched || subject.undecodable()) evidence->suspects_.clear();
+    if (matched || subject.has_undecodable()) evidence->suspects_.clear();
     return matched;
 }
 
@@ -389,14 +426,33 @@ std::optional<FilterMismatch> FilterEvidence::mismatch() const {
     return suspects_.begin()->second;
 }
 
+void FilterEvidence::merge(const FilterEvidence& other) {
+    if (!other.has_records_) return;
+    if (!std::exchange(has_records_, true)) suspects_ = other.suspects_;
+
+    std::erase_if(suspects_, [&](const auto& entry) { return !other.suspects_.contains(entry.first); });
+    for (auto& [node, suspect] : suspects_)
+        if (suspect.found == ValueKind::missing) suspect = other.suspects_.at(node);
+}
+
 std::vector<TextSearch> Filter::highlights(Root part) const {
     std::vector<TextSearch> searches;
     for (const Node& node : nodes_) {
         const bool looks_for_text = node.op == Operator::equal || node.op == Operator::contains;
-        if (looks_for_text && node.a.root == part && !node.is_negated && !node.search.empty())
+        if (looks_for_text && node.a.root == part && !node.a.is_type && !node.is_negated &&
+            !node.search.empty())
             searches.push_back(node.search);
     }
     return searches;
+}
+
+MemberSet Filter::value_members() const {
+    MemberSet members;
+    for (const Node& node : nodes_) {
+        for (const Operand* operand : {&node.a, &node.b})
+            if (operand->root == Root::value) members.add(JsonPath(operand->path).take_first_name());
+    }
+    return members;
 }
 
 bool Filter::set_times(std::vector<WrittenTime> times) {
@@ -411,8 +467,8 @@ std::string phrase(const FilterProblem& problem) {
         case FilterProblem::Why::value_missing:
             return "a value is missing, such as $.total, \"text\" or 10";
         case FilterProblem::Why::unknown_word:
-            return "unknown word; use $, key, headers, partition, offset, timestamp, true, false or null, "
-                   "and put text in quotes";
+            return "unknown word; use $, key, headers, partition, offset, timestamp, size, typeof(), "
+                   "true, false or null, and put text in quotes";
         case FilterProblem::Why::bad_path:
             return "invalid path; expected .name, [0], [*] or [\"name\"]";
         case FilterProblem::Why::open_quote:
@@ -426,7 +482,7 @@ std::string phrase(const FilterProblem& problem) {
         case FilterProblem::Why::bad_number:
             return "invalid number; put text in quotes";
         case FilterProblem::Why::needs_integer:
-            return "a partition or an offset is a whole number, as in offset >= 100";
+            return "a partition, an offset or a size is a whole number, as in offset >= 100";
         case FilterProblem::Why::needs_time:
             return "expected a time, such as \"2026-05-04 10:30\", 2026-05-04T10:30Z or now-1h";
         case FilterProblem::Why::needs_equality:
@@ -434,6 +490,9 @@ std::string phrase(const FilterProblem& problem) {
         case FilterProblem::Why::bad_regex:
             return "expected a short regular expression such as /^R-[0-9]+$/, without lookaround or "
                    "backreferences";
+        case FilterProblem::Why::needs_type:
+            return "compare typeof(FIELD) with \"string\", \"number\", \"boolean\", \"object\", \"array\", "
+                   "\"null\", \"missing\" or \"undecodable\"";
         case FilterProblem::Why::needs_field:
             return "a condition needs a field without quotes, such as $.status or key";
         }

@@ -8,6 +8,7 @@
 
 #include "serde/filter_mismatch.h"
 #include "serde/json_path.h"
+#include "serde/parsed_record.h"
 #include "serde/text_search.h"
 #include "serde/time_text.h"
 
@@ -32,6 +33,7 @@ struct FilterProblem {
         needs_equality,   ///< null, true or false with an operator other than == and !=.
         needs_field,      ///< Nothing in the comparison comes from the record.
         bad_regex,        ///< Not between slashes, invalid or too large.
+        needs_type,       ///< typeof() is not compared with the name of a type.
     };
     Why why = Why::value_missing;
     std::size_t at = 0;
@@ -59,6 +61,8 @@ class FilterEvidence {
 public:
     /// The first comparison that no record had suitable values for. A wrong type precedes a missing field.
     std::optional<FilterMismatch> mismatch() const;
+    /// Adds what the same filter has met in other records.
+    void merge(const FilterEvidence& other);
 
 private:
     friend class Filter;
@@ -78,10 +82,15 @@ public:
     /// on its fields then holds, negated or not. Without `undecodable`, those fields count as missing.
     bool matches(const RecordFields& record, std::optional<Decoded>* undecodable = nullptr,
                  FilterEvidence* evidence = nullptr) const;
+    /// The same, with the record's decoders. This is faster for many records.
+    bool matches(ParsedRecord& record, std::optional<Decoded>* undecodable, FilterEvidence* evidence) const;
 
-    enum class Root { constant, value, key, header, partition, offset, timestamp };
+    enum class Root { constant, value, key, header, partition, offset, timestamp, size };
     /// What to highlight in the value, the key or the headers: the constants that == and ~ look for there.
     std::vector<TextSearch> highlights(Root part) const;
+
+    /// The members of the value that the expression reads.
+    MemberSet value_members() const;
 
     /// The source text of the expression.
     const std::string& text() const { return text_; }
@@ -98,8 +107,9 @@ private:
         Root root = Root::constant;
         Scalar constant; ///< For Root::header, the header's name.
         JsonPath path;
-        std::string source; ///< As written.
-        std::size_t at = 0; ///< The offset of `source`.
+        bool is_type = false; ///< It is inside typeof().
+        std::string source;   ///< As written.
+        std::size_t at = 0;   ///< The offset of `source`.
     };
     enum class Operator {
         exists,

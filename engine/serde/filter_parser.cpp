@@ -11,6 +11,7 @@
 namespace serde {
 namespace {
 
+constexpr std::string_view type_function = "typeof(";
 constexpr int max_filter_nesting = 50;
 constexpr int max_filter_regexes = 16;         // Each can take a megabyte.
 constexpr std::size_t max_filter_nodes = 4000; // Evaluating a chain of conditions is recursive.
@@ -125,6 +126,7 @@ private:
 
         if (node.a.root == Root::constant && node.b.root == Root::constant) fail(Why::needs_field, node.a.at);
         if (node.a.root == Root::constant && node.op != Operator::contains) swap_operands(node);
+        if (node.a.is_type) check_type_name(node);
         if (node.op != Operator::exists && node.b.root == Root::constant) {
             resolve_time(node);
             check_types(node);
@@ -176,6 +178,7 @@ private:
     /// A quoted text such as "today" or "5m" can be data, so it is a time only next to the timestamp.
     void resolve_time(Filter::Node& node) {
         const Scalar& constant = node.b.constant;
+        if (node.a.is_type) return;
         const bool is_time = constant.kind == ValueKind::time || node.a.root == Root::timestamp ||
                              parse_date_time(constant.text, 0);
         const auto time = is_time ? parse_written_time(constant.text, time_) : std::nullopt;
@@ -187,8 +190,16 @@ private:
         filter_.times_.push_back(*time);
     }
 
+    void check_type_name(const Filter::Node& node) {
+        const bool is_name = node.b.root == Root::constant && node.b.constant.kind == ValueKind::text &&
+                             base::parse_enum<ValueType>(value_type_names, node.b.constant.text);
+        if (!node.tests_equality() || !(is_name || node.b.is_type))
+            fail(Why::needs_type, std::max(node.a.at, node.b.at));
+    }
+
     /// Rejects a comparison with a constant whose result is the same for every record because of its type.
     void check_types(const Filter::Node& node) {
+        if (node.a.is_type) return;
         const ValueKind kind = node.b.constant.kind;
         const auto number = constant_as_number(node.b.constant);
 
@@ -204,7 +215,8 @@ private:
                                  !written.ends_with("ago");
         if (is_duration && node.a.root != Root::timestamp) fail(Why::bad_number, node.b.at);
 
-        const bool is_position = node.a.root == Root::partition || node.a.root == Root::offset;
+        const bool is_position =
+            node.a.root == Root::partition || node.a.root == Root::offset || node.a.root == Root::size;
         const bool is_whole = number && *number >= 0 && std::trunc(*number) == *number;
         if (is_position && (!number || (node.tests_equality() && !is_whole)))
             fail(Why::needs_integer, node.b.at);
@@ -232,6 +244,21 @@ private:
     }
 
     Filter::Operand take_operand() {
+        skip_space();
+        const std::size_t start = position();
+        if (!take(type_function)) return take_plain_operand();
+
+        Filter::Operand operand = take_plain_operand();
+        if (operand.root == Root::constant) fail(Why::needs_field, operand.at);
+        if (!take(")")) fail(Why::open_parenthesis);
+
+        operand.is_type = true;
+        operand.at = start;
+        operand.source = expression_.substr(start, position() - start);
+        return operand;
+    }
+
+    Filter::Operand take_plain_operand() {
         skip_space();
         Filter::Operand operand{.at = position()};
         const char first = text_.empty() ? '\0' : text_[0];
@@ -283,6 +310,8 @@ private:
             operand.root = Root::offset;
         } else if (word == "timestamp") {
             operand.root = Root::timestamp;
+        } else if (word == "size") {
+            operand.root = Root::size;
         } else {
             return fail(Why::unknown_word);
         }
@@ -318,13 +347,16 @@ std::variant<Filter, FilterProblem> Filter::parse(std::string_view text, Decoder
 bool Filter::looks_like_filter(std::string_view text) {
     text.remove_prefix(std::min(text.find_first_not_of(" (!"), text.size()));
     if (text.empty()) return false;
+    if (text.starts_with(type_function)) return true;
 
     const std::string_view word = leading_identifier(text);
     const bool value = text[0] == '$';
     // Without a comparison, value.serializer is more likely a text to search for.
     const bool compares_value = word == "value" && text.find_first_of("=<>~") != std::string_view::npos;
-    const bool known = compares_value || word == "key" || word == "headers" || word == "partition" ||
-                       word == "offset" || word == "timestamp";
+    // A log line has size=12 too.
+    const bool compares_size = word == "size" && !(text.starts_with("size=") && !text.starts_with("size=="));
+    const bool known = compares_value || compares_size || word == "key" || word == "headers" ||
+                       word == "partition" || word == "offset" || word == "timestamp";
     if (!value && !known) return false;
 
     const std::string_view behind = text.substr(value ? 1 : word.size());

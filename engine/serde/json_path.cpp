@@ -1,5 +1,6 @@
 #include "serde/json_path.h"
 
+#include "base/json/literals.h"
 #include "base/utf8.h"
 #include "serde/normal_text.h"
 #include "serde/quoted.h"
@@ -105,27 +106,41 @@ std::string JsonPath::path_of(const JsonTree& tree, std::uint32_t node) {
 
     std::string path = "$";
     for (auto at = way.rbegin(); at != way.rend(); ++at) {
-        if (!tree.has_name(*at)) {
-            path += '[' + std::to_string(tree.node(*at).row) + ']';
-            continue;
-        }
-
-        const std::string name = tree.name(*at);
-        if (!name.empty() && name_size(name) == name.size()) {
-            path += '.' + name;
-        } else {
-            path += "[\"";
-            for (const char c : name) path += c == '"' || c == '\\' ? std::string{'\\', c} : std::string{c};
-            path += "\"]";
-        }
+        path += tree.has_name(*at) ? step_to(tree.name(*at)) : '[' + std::to_string(tree.node(*at).row) + ']';
     }
     return path;
 }
 
+std::string JsonPath::step_to(std::string_view name) {
+    if (!name.empty() && name_size(name) == name.size()) return '.' + std::string(name);
+
+    std::string step = "[";
+    base::append_json_text(step, name);
+    return step + ']';
+}
+
 bool JsonPath::has_wildcard() const {
-    return std::ranges::any_of(steps_, [](const Step& step) {
-        return step.kind == Step::Kind::each || step.kind == Step::Kind::any_depth;
-    });
+    return std::ranges::any_of(steps_, &Step::is_wildcard);
+}
+
+JsonPath JsonPath::through_last_wildcard() const {
+    JsonPath prefix = *this;
+    while (!prefix.empty() && !prefix.steps_.back().is_wildcard()) prefix.steps_.pop_back();
+    return prefix;
+}
+
+std::optional<JsonPath> JsonPath::after(const JsonPath& prefix) const {
+    const auto [rest, unmatched] = std::ranges::mismatch(steps_, prefix.steps_);
+    if (unmatched != prefix.steps_.end()) return {};
+
+    JsonPath suffix;
+    suffix.steps_.assign(rest, steps_.end());
+    return suffix;
+}
+
+bool JsonPath::shares_wildcard_with(const JsonPath& other) const {
+    const auto difference = std::ranges::mismatch(steps_, other.steps_).in1;
+    return std::ranges::any_of(steps_.begin(), difference, &Step::is_wildcard);
 }
 
 std::optional<std::string> JsonPath::take_first_name() {
@@ -144,8 +159,9 @@ std::optional<std::uint32_t> JsonPath::find(const JsonTree& tree) const {
     return found;
 }
 
-bool JsonPath::any(const JsonTree& tree, const std::function<bool(std::uint32_t)>& use) const {
-    return any(tree, 0, 0, use);
+bool JsonPath::any(const JsonTree& tree, const std::function<bool(std::uint32_t)>& use,
+                   std::uint32_t start) const {
+    return any(tree, start, 0, use);
 }
 
 bool JsonPath::any(const JsonTree& tree, std::uint32_t node, std::size_t at,

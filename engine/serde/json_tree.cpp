@@ -285,9 +285,10 @@ std::optional<std::uint32_t> JsonTree::member(std::uint32_t object, std::string_
     const Node& in = nodes_[object];
     if (in.kind != JsonKind::object) return {};
 
-    std::string storage;
-    for (std::uint32_t row = in.child_count; row-- > 0;)
-        if (name(child(object, row), storage) == wanted) return child(object, row);
+    for (std::uint32_t row = in.child_count; row-- > 0;) {
+        const std::uint32_t index = child(object, row);
+        if (nodes_[index].name_has_escapes ? name(index) == wanted : raw_name(index) == wanted) return index;
+    }
     return {};
 }
 

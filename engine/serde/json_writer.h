@@ -3,6 +3,7 @@
 // engine/serde.
 
 #include "base/bytes.h"
+#include "serde/member_set.h"
 
 #include <algorithm>
 #include <charconv>
@@ -18,6 +19,12 @@ public:
     enum class Purpose { display, editing };
     explicit JsonWriter(std::size_t limit, Purpose purpose = Purpose::display)
         : limit_(limit), purpose_(purpose) {}
+
+    /// A decoder may leave out the outermost members that are not in the set, which must outlive the writer.
+    void set_needed_members(const MemberSet* members) { needed_members_ = members; }
+    bool needs_member(std::string_view name) const {
+        return !needed_members_ || needed_members_->contains(name);
+    }
 
     void open(char bracket) {
         *begin_value(1) = bracket;
@@ -90,6 +97,7 @@ private:
     std::string buffer_; ///< The first `size_` bytes are the text. Appending to a string is much slower.
     std::size_t size_ = 0, limit_;
     Purpose purpose_;
+    const MemberSet* needed_members_ = nullptr;
     std::string_view loss_;
     bool needs_comma_ = false, truncated_ = false, is_reversible_ = false;
 };

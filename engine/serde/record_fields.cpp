@@ -4,11 +4,22 @@
 
 namespace serde {
 
-std::optional<Decoded> RecordFields::decode(RecordPart part, const Decoder& decoder,
-                                            std::size_t limit) const {
+std::int64_t RecordFields::size() const {
+    const auto size_of = [](const std::optional<base::Bytes>& bytes) {
+        return bytes ? std::ssize(*bytes) : 0;
+    };
+    std::int64_t sum = size_of(key) + size_of(value);
+    for (const auto& [header_name, bytes] : headers) sum += std::ssize(header_name) + size_of(bytes);
+    return sum;
+}
+
+std::optional<Decoded> RecordFields::decode(RecordPart part, const Decoder& decoder, std::size_t limit,
+                                            const MemberSet* members) const {
     if (!payload(part)) return {};
-    if (!topic_decoder || decoder.format() != Format::automatic)
-        return decoder.decode(*payload(part), {schemas, find_schema_header(headers, part), part}, limit);
+    if (!topic_decoder || decoder.format() != Format::automatic) {
+        return decoder.decode(*payload(part), {schemas, find_schema_header(headers, part), part, members},
+                              limit);
+    }
 
     // Detection is no fallback, because it would take the leading version for a schema ID or a number.
     const auto json =

@@ -22,9 +22,12 @@ struct RecordFields {
     const std::optional<base::Bytes>& payload(RecordPart part) const {
         return part == RecordPart::key ? key : value;
     }
+    /// The bytes of the key, the value and the headers.
+    std::int64_t size() const;
     /// Returns nullopt for a null key or value.
     std::optional<Decoded> decode(RecordPart part, const Decoder& decoder,
-                                  std::size_t limit = Decoder::max_text_bytes) const;
+                                  std::size_t limit = Decoder::max_text_bytes,
+                                  const MemberSet* members = nullptr) const;
 };
 
 /// `Record` is api::Record or client::ScanRecord.

@@ -97,7 +97,7 @@ struct RecordCells {
         case RecordColumn::Kind::time:
             return record.timestamp_ms < 0 ? ExportCell() : ExportCell{base::iso_time(record.timestamp_ms)};
         case RecordColumn::Kind::size:
-            return ExportCell::of_number(size());
+            return ExportCell::of_number(record.size());
         case RecordColumn::Kind::key:
             return payload_cell(key, column);
         case RecordColumn::Kind::value:
@@ -131,16 +131,6 @@ struct RecordCells {
         ExportCell found = payload.cell(column);
         if (payload.lacks_data(column)) is_complete = false;
         return found;
-    }
-
-    std::int64_t size() const {
-        const auto size_of = [](const std::optional<base::Bytes>& bytes) {
-            return bytes ? std::ssize(*bytes) : 0;
-        };
-        std::int64_t sum = size_of(record.key) + size_of(record.value);
-        for (const auto& [header_name, bytes] : record.headers)
-            sum += std::ssize(header_name) + size_of(bytes);
-        return sum;
     }
 };
 

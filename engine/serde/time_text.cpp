@@ -64,19 +64,19 @@ struct TimeTextReader {
     }
 };
 
-std::int64_t local_zone_offset(std::int64_t ms) {
-    const auto seconds = static_cast<std::time_t>(ms / time_unit::second);
-    std::tm local{};
-    if (::localtime_r(&seconds, &local) == nullptr) return 0;
-    return (::timegm(&local) - seconds) * time_unit::second;
-}
-
 /// The instant at which local clocks show `clock_ms`. The second lookup corrects for daylight saving time.
 std::int64_t instant_of_local_time(std::int64_t clock_ms) {
     return clock_ms - local_zone_offset(clock_ms - local_zone_offset(clock_ms));
 }
 
 } // namespace
+
+std::int64_t local_zone_offset(std::int64_t ms) {
+    const auto seconds = static_cast<std::time_t>(ms / time_unit::second);
+    std::tm local{};
+    if (::localtime_r(&seconds, &local) == nullptr) return 0;
+    return (::timegm(&local) - seconds) * time_unit::second;
+}
 
 std::optional<WrittenTime> parse_date_time(std::string_view text,
                                            std::optional<std::int64_t> zone_offset_ms) {

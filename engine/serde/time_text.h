@@ -18,6 +18,9 @@ struct WrittenTime {
     std::int64_t zone_offset_ms = 0; ///< How far its zone is ahead of UTC.
 };
 
+/// How far local time is ahead of UTC at this time, in milliseconds.
+std::int64_t local_zone_offset(std::int64_t ms);
+
 /// Parses "2026-05-04", which "10:30", "10:30:15.250" and a zone ("Z", "UTC", "+07:00") can follow. Without a
 /// zone it uses `zone_offset_ms`, or local time if that is unset.
 std::optional<WrittenTime> parse_date_time(std::string_view text, std::optional<std::int64_t> zone_offset_ms);

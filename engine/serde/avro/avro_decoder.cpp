@@ -131,6 +131,12 @@ private:
         out_.open('{');
         for (const Member& field : type.members) {
             if (!can_continue()) break;
+            if (depth == 0 && !out_.needs_member(field.name)) {
+                is_reversible_ = false;
+                skip(graph_[field.type], depth + 1);
+                continue;
+            }
+
             out_.name(field.name);
             read(graph_[field.type], depth + 1);
         }
@@ -165,10 +171,51 @@ private:
         out_.close(map ? '}' : ']');
     }
 
+    void skip(const Type& type, int depth) {
+        if (depth > max_json_depth || ++skipped_values_ > max_skipped_values_)
+            return in_.fail(depth > max_json_depth ? Why::too_deep : Why::too_many_values);
+
+        switch (type.kind) {
+        case Kind::null:
+        case Kind::reference:
+            return;
+        case Kind::boolean:
+        case Kind::int32:
+        case Kind::int64:
+        case Kind::enumeration:
+            return void(in_.varint());
+        case Kind::float32:
+            return void(in_.take(sizeof(float)));
+        case Kind::float64:
+            return void(in_.take(sizeof(double)));
+        case Kind::fixed:
+            return void(in_.take(type.size));
+        case Kind::string:
+        case Kind::bytes:
+            return void(read_length_prefixed());
+        case Kind::union_type:
+            if (const Member* branch = read_index(type)) skip(graph_[branch->type], depth + 1);
+            return;
+        case Kind::record:
+            for (const Member& field : type.members)
+                if (in_.ok()) skip(graph_[field.type], depth + 1);
+            return;
+        case Kind::array:
+        case Kind::map:
+            for (std::uint64_t left = 0; in_.ok() && (left > 0 || (left = read_block_count()) > 0); --left) {
+                if (type.kind == Kind::map) read_length_prefixed();
+                skip(graph_[type.element], depth + 1);
+            }
+        }
+    }
+
     const TypeGraph& graph_;
     ByteReader& in_;
     JsonWriter& out_;
     bool is_reversible_ = true;
+    /// A few bytes can announce billions of nulls, which cost no input and here no output.
+    const std::size_t max_skipped_values_ = (1U << 18U) + 256 * in_.left();
+    std::size_t skipped_values_ = 0;
 };
 
 } // namespace

@@ -42,6 +42,7 @@ private:
         for (const Field& field : type.fields) {
             const WireFields parts = take_occurrences(rest, &field);
             if (parts.empty() && !field.implicit) continue;
+            if (depth == 0 && !out_.needs_member(field.name)) continue;
             if (stopped()) return;
 
             out_.name(field.name);
