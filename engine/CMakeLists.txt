@@ -62,7 +62,7 @@ riparium_optimise(riparium_optimised_standard_headers)
 riparium_precompile(optimised_asio LINKS riparium_asio HEADERS ${asio_headers} OWN_HEADERS <base/log.h> <io/net/loop.h>)
 riparium_optimise(riparium_optimised_asio_headers)
 
-foreach(folder base platform io/crypto io/net io/http serde api analysis planner metrics
+foreach(folder base platform io/crypto io/net io/http serde profile api analysis planner metrics
                kafka/raft kafka/wire kafka/records kafka/storage kafka/metadata kafka/replica kafka/groups kafka/transactions
                kafka/tiering kafka/remote_storage kafka/shares kafka/security kafka/iam kafka/capture kafka/client kafka/node
                kafka/controller kafka/broker

@@ -88,7 +88,7 @@ if(RIPARIUM_INVARIANTS)
     add_compile_definitions(RIPARIUM_INVARIANTS)
 endif()
 
-find_package(Boost 1.78 REQUIRED CONFIG)
+find_package(Boost 1.81 REQUIRED CONFIG)
 find_package(Threads REQUIRED)
 find_package(PkgConfig REQUIRED)
 find_package(fmt REQUIRED)

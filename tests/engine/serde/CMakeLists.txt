@@ -1,1 +1,1 @@
-riparium_tests(LABEL unit LINKS riparium_serde riparium_platform riparium_wire riparium_test_support)
+riparium_tests(LABEL unit LINKS riparium_serde riparium_profile riparium_platform riparium_wire riparium_test_support)

@@ -1,0 +1,1 @@
+riparium_library(profile OPTIMISE LINKS riparium_base riparium_serde)
