@@ -1,1 +1,1 @@
-riparium_library(api LINKS riparium_base riparium_serde)
+riparium_library(api LINKS riparium_base riparium_serde riparium_profile)

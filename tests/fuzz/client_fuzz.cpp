@@ -6,7 +6,7 @@
 #include "kafka/client/admin/transactions.h"
 #include "kafka/client/admin/users.h"
 #include "kafka/client/scan/record_time.h"
-#include "kafka/client/scan/record_times.h"
+#include "kafka/client/scan/scan_profile.h"
 #include "kafka/client/waiting_client.h"
 #include "kafka/records/builder.h"
 #include "kafka/wire/messages/coordinator.h"
@@ -16,6 +16,7 @@
 #include "kafka/wire/registry.h"
 #include "kafka/wire/sampler.h"
 #include "kafka/wire/visitor.h"
+#include "serde/decoder.h"
 #include "support/scripted_broker.h"
 
 #include <algorithm>
@@ -238,6 +239,18 @@ bool is_metadata_consistent(const base::Result<client::Metadata>& metadata) {
     return true;
 }
 
+bool profile_succeeds(client::WaitingClient& client) {
+    client::ScanQuery query;
+    query.topic = "t";
+    query.start = client::ScanQuery::Start::oldest;
+    query.sample_records = 3;
+    query.profile = client::ScanProfile::create({.wants_fields = true}, query, {}, {}).value();
+
+    client.scan(query, [](const client::ScanPage&) { return true; });
+    const auto result = query.profile->take_result();
+    return result && result->matches > 0;
+}
+
 bool scan_succeeds(client::WaitingClient& client, client::ScanQuery::Start start,
                    client::ScanQuery::Order order) {
     client::ScanQuery query;
@@ -311,7 +324,7 @@ bool run_client_operation(client::WaitingClient& client, int operation) {
     case 6:
         return scan_succeeds(client, Start::time, Order::written);
     case 7:
-        return client.wait(client::count_by_time(*client, "t", {}, 3)).has_value();
+        return profile_succeeds(client);
     case 8:
         return !client.wait(client::read_timestamps(*client, {client::RecordPlace({"t", 1}, 2)})).empty();
     case 9:

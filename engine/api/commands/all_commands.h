@@ -12,6 +12,7 @@
 #include "api/commands/metadata_commands.h"
 #include "api/commands/metric_commands.h"
 #include "api/commands/plan_commands.h"
+#include "api/commands/profile_commands.h"
 #include "api/commands/quota_commands.h"
 #include "api/commands/record_commands.h"
 #include "api/commands/resource_commands.h"
@@ -31,12 +32,12 @@ using AllCommands =
              FaultCommands() + GroupCommands() + MetricCommands() + QuotaCommands() + SecurityCommands() +
              TransactionCommands() + FaultRuleCommands() + CaptureCommands() + LoadGeneratorCommands() +
              MetadataCommands() + SessionCommands() + ResourceCommands() + TrafficCommands() +
-             StorageCommands() + CleanupCommands() + PlanCommands() + TemplateCommands());
+             StorageCommands() + CleanupCommands() + PlanCommands() + TemplateCommands() + ProfileCommands());
 using AllResponses =
     decltype(GenericResponses() + RecordResponses() + ConfigResponses() + TopicResponses() +
              FaultResponses() + GroupResponses() + MetricResponses() + QuotaResponses() + LayoutResponses() +
              SecurityResponses() + TransactionResponses() + CaptureResponses() + MetadataResponses() +
              ResourceResponses() + TrafficResponses() + CleanupResponses() + PlanResponses() +
-             TemplateResponses());
+             TemplateResponses() + ProfileResponses());
 
 } // namespace api

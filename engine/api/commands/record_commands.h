@@ -2,7 +2,6 @@
 // Commands that produce and read records, and their responses. Values only; any thread.
 
 #include "api/commands/command.h"
-#include "api/commands/topic_statistics.h"
 #include "api/rows/compression.h"
 #include "base/bytes.h"
 #include "base/partitioner.h"
@@ -124,7 +123,6 @@ struct ScanRecords {
     std::shared_ptr<const serde::Filter> where; ///< An optional filter that each record must match.
     std::int64_t limit = 500; ///< The page size in records, over all partitions. Ignored by LiveTail.
     std::vector<RecordPosition> after; ///< `next` of the previous page.
-    std::vector<RecordPosition> seen;  ///< `ends` of earlier scans. Records beyond them were written later.
     bool read_committed = false;
     bool control = false;      ///< Include control records.
     bool mark_aborted = false; ///< Without read_committed: report each record's TransactionStatus.
@@ -155,25 +153,7 @@ inline ScanRecords scan_of_all_matches(ScanRecords scan) {
     return scan;
 }
 
-/// Builds a histogram of record timestamps.
-struct CountByTime {
-    using Response = struct TimesResponse;
-    static constexpr Permissions permissions{.topic = "Describe"};
-    static constexpr Effect effect = Effect::reads;
-    std::string topic;
-    std::vector<std::int32_t> partitions; ///< Empty means all partitions.
-    std::int32_t parts = 60;              ///< The number of buckets.
-};
-/// Reads a topic from its start to its current end, with bounded memory. Response: AnalysisResponse, repeated
-/// until `finished` is set.
-struct AnalyzeTopic {
-    using Response = struct AnalysisResponse;
-    static constexpr Permissions permissions{.topic = "Read"};
-    static constexpr Effect effect = Effect::reads;
-    std::string topic;
-    bool resolve_schemas = false; ///< Look up the schemas that are needed to decode the keys.
-};
-/// Cancels a scan, an analysis or an apply.
+/// Cancels a scan, a profile or an apply.
 struct CancelScan {
     static constexpr Permissions permissions{};
     static constexpr Effect effect = Effect::reads;
@@ -253,38 +233,15 @@ struct RecordsResponse {
     std::string waiting; ///< Why the scan is waiting for the cluster; empty while it reads.
 };
 
-struct TimesResponse {
-    /// The first and last timestamps. The buckets divide this range evenly.
-    std::int64_t from_ms = 0, to_ms = 0;
-    std::vector<std::int64_t> counts; ///< Records per bucket; empty if there are no records.
-};
-
-struct AnalysisResponse {
-    TopicStatistics statistics; ///< Of the records read so far, without aborted and control records.
-    std::int64_t aborted = 0;   ///< The records of aborted transactions.
-    std::int64_t pending = 0;   ///< The records in `statistics` that are past the last stable offset.
-    /// The progress. Compaction and transaction markers leave offsets without records.
-    std::int64_t offsets_read = 0, offsets_total = 0;
-    bool finished = false;
-    bool cancelled = false;
-    std::optional<Failed> failure;                                     ///< Only set if `finished`.
-    std::vector<std::shared_ptr<const serde::ResolvedSchema>> schemas; ///< As in RecordsResponse.
-};
-
-using RecordCommands = base::TypeList<ProduceRecords, ScanRecords, CountByTime, AnalyzeTopic, CancelScan,
-                                      PauseScan, AcknowledgePage>;
+using RecordCommands = base::TypeList<ProduceRecords, ScanRecords, CancelScan, PauseScan, AcknowledgePage>;
 template <base::ListedIn<RecordCommands> T>
 inline constexpr bool is_command<T> = true;
 
-using RecordResponses = base::TypeList<ProduceResponse, RecordsResponse, TimesResponse, AnalysisResponse>;
+using RecordResponses = base::TypeList<ProduceResponse, RecordsResponse>;
 template <base::ListedIn<RecordResponses> T>
 inline constexpr bool is_response<T> = true;
 
 /// Whether this is the final response to its request.
-inline bool is_last(const ResponseBody& what) {
-    if (const auto* analysis = what.get_if<AnalysisResponse>()) return analysis->finished;
-    const auto* records = what.get_if<RecordsResponse>();
-    return !records || records->finished;
-}
+bool is_last(const ResponseBody& what);
 
 } // namespace api

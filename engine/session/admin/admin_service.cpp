@@ -236,8 +236,8 @@ void AdminService::register_record_commands(router::CommandRouter& router) {
 
     add_handler<api::ScanRecords>(
         router, std::bind_front(scan_records, router::SchemaFetcher{schema_commands_, responder_}));
-    add_handler<api::AnalyzeTopic>(
-        router, std::bind_front(analyze_topic, router::SchemaFetcher{schema_commands_, responder_}));
+    add_handler<api::ProfileTopic>(
+        router, std::bind_front(profile_topic, router::SchemaFetcher{schema_commands_, responder_}));
     add_handler<api::CancelScan>(router, [this](const ConnectionPtr& connection, api::RequestId request_id,
                                                 const api::CancelScan& command) {
         const bool is_on_previous = previous_ && previous_->unfinished.contains(command.scan);
@@ -246,7 +246,6 @@ void AdminService::register_record_commands(router::CommandRouter& router) {
     });
     add_handler<api::PauseScan>(router, pause_scan);
     add_handler<api::AcknowledgePage>(router, acknowledge_page);
-    add_query<api::CountByTime>(router, count_records_by_time);
 
     add_query<api::DescribeTransactions>(router, describe_transactions);
     add_action<api::AbortTransaction>(router, abort_transaction);

@@ -1,14 +1,11 @@
 #include "session/admin/record_admin.h"
 
-#include "analysis/topic_analyzer.h"
 #include "api/commands/schema_conversions.h"
-#include "kafka/client/scan/record_times.h"
+#include "kafka/client/scan/scan_profile.h"
 #include "kafka/client/scan/schema_resolver.h"
 #include "serde/text_search.h"
 
 namespace admin {
-
-using client::Awaitable;
 
 namespace {
 
@@ -103,7 +100,6 @@ client::ScanQuery to_client(const api::ScanRecords& command) {
     query.latest_per_key = command.latest_per_key;
     query.key = command.key;
     query.after = to_client(command.after);
-    query.seen = to_client(command.seen);
     query.before = to_client(command.before);
 
     // Without flow control, the receiver holds the whole result. This much fits in the window's table.
@@ -149,59 +145,48 @@ std::shared_ptr<client::SchemaResolver> schema_resolver(const router::SchemaFetc
     return std::make_shared<client::SchemaResolver>(fetch);
 }
 
-/// Sends one response for each page of the scan. The last page finishes the request.
-void start_scan(const ConnectionPtr& connection, api::RequestId request_id, client::ScanQuery query,
-                const std::function<api::ResponseBody(client::ScanPage&)>& to_response) {
+/// Gives each page of the scan to `to_response`. The last response finishes the request.
+void start_scan(
+    const ConnectionPtr& connection, api::RequestId request_id, client::ScanQuery query,
+    const std::function<api::ResponseBody(const ConnectionPtr&, client::ScanPage&)>& to_response) {
     const auto on_page = [weak = std::weak_ptr(connection), request_id, to_response](client::ScanPage page) {
         const auto state = weak.lock();
         if (!state || !state->unfinished.contains(request_id)) return;
-        if (!page.finished) return state->responder.respond(request_id, to_response(page));
 
+        api::ResponseBody response = to_response(state, page);
+        if (!api::is_last(response)) return state->responder.respond(request_id, std::move(response));
         state->scans.erase(request_id);
-        state->finish(request_id, to_response(page));
+        state->finish(request_id, std::move(response));
     };
 
     connection->scans[request_id] = client::Scan::start(connection->client, std::move(query), on_page);
 }
 
-/// The state of one AnalyzeTopic.
-struct Analysis {
-    api::TopicAnalyzer analyzer;
-    std::int64_t aborted = 0, pending = 0;
-    std::shared_ptr<client::SchemaResolver> schemas;
+api::ProfileResponse to_profile_response(client::ScanPage& page, const client::ScanQuery& query) {
+    const std::int64_t records = page.total + page.offsets_unsampled;
+    api::ProfileResponse response{
+        query.profile->take_result(),
+        to_api(page, query.schemas.get()),
+        {records, records * page.bytes_per_offset, page.offsets_unsampled, page.offsets_left}};
+    response.scan.schemas.clear();
+    return response;
+}
 
-    void add(const client::ScanRecord& record) {
-        using Status = client::ScanRecord::TransactionStatus;
-        if (record.transaction_status == Status::aborted) {
-            ++aborted;
-            return;
-        }
+/// Adds the records that follow `first`, the last response about the existing ones.
+void follow_profile(const ConnectionPtr& connection, api::RequestId request_id, client::ScanQuery query,
+                    const api::ProfileResponse& first) {
+    query.start = client::ScanQuery::Start::live;
+    query.after = to_client(first.scan.ends);
 
-        if (record.transaction_status == Status::pending) ++pending;
-
-        const auto bytes = [](const std::optional<base::Buffer>& part) {
-            return part ? std::optional(part->bytes()) : std::nullopt;
-        };
-        analyzer.add(record.partition, bytes(record.key), bytes(record.value));
-    }
-
-    api::AnalysisResponse response(const client::ScanPage& page) {
-        for (const client::ScanCursor& end : page.ends) analyzer.add_partition(end.partition);
-
-        api::AnalysisResponse result;
-        result.statistics = analyzer.statistics();
-        result.aborted = aborted;
-        result.pending = pending;
-        result.offsets_read = page.total - page.offsets_left;
-        result.offsets_total = page.total;
-        result.finished = page.finished;
-        result.cancelled = page.cancelled;
-
-        if (page.failure) result.failure = api::Failed{api::AnalyzeTopic::permissions.explain(*page.failure)};
-        if (schemas) result.schemas = schemas->take_new();
-        return result;
-    }
-};
+    const auto to_response = [query, coverage = first.coverage](const ConnectionPtr&,
+                                                                client::ScanPage& page) {
+        api::ProfileResponse response = to_profile_response(page, query);
+        response.coverage = coverage;
+        response.is_following = true;
+        return response;
+    };
+    start_scan(connection, request_id, query, to_response);
+}
 
 } // namespace
 
@@ -216,24 +201,41 @@ void scan_records(const router::SchemaFetcher& fetcher, const ConnectionPtr& con
     }
 
     if (command.resolve_schemas) query.schemas = schema_resolver(fetcher, connection, command.topic);
-    start_scan(connection, request_id, query,
-               [schemas = query.schemas](client::ScanPage& page) { return to_api(page, schemas.get()); });
+    const auto to_response = [schemas = query.schemas](const ConnectionPtr&, client::ScanPage& page) {
+        return to_api(page, schemas.get());
+    };
+    start_scan(connection, request_id, query, to_response);
 }
 
-void analyze_topic(const router::SchemaFetcher& fetcher, const ConnectionPtr& connection,
-                   api::RequestId request_id, const api::AnalyzeTopic& command) {
-    const auto analysis = std::make_shared<Analysis>();
-    if (command.resolve_schemas) analysis->schemas = schema_resolver(fetcher, connection, command.topic);
+void profile_topic(const router::SchemaFetcher& fetcher, const ConnectionPtr& connection,
+                   api::RequestId request_id, const api::ProfileTopic& command) {
+    const api::ScanRecords& selection = command.selection;
+    const auto key = serde::Decoder::from_spec(selection.key_format);
+    const auto value = serde::Decoder::from_spec(selection.value_format);
+    if (!key || !value) return connection->fail(request_id, key ? value.error() : key.error());
 
-    client::ScanQuery query;
-    query.topic = command.topic;
-    query.start = client::ScanQuery::Start::oldest;
-    query.schemas = analysis->schemas;
-    query.mark_aborted = true;
-    query.pace = std::chrono::milliseconds(250);
-    query.on_record = std::bind_front(&Analysis::add, analysis);
+    client::ScanQuery query = to_client(api::scan_of_all_matches(selection));
+    query.flow_control = false;
+    query.sample_records = command.sample_records;
+    query.schemas = schema_resolver(fetcher, connection, selection.topic);
+    if (!selection.contains.empty())
+        query.contains = std::make_shared<serde::TextSearch>(selection.contains, *key, *value);
 
-    start_scan(connection, request_id, std::move(query), std::bind_front(&Analysis::response, analysis));
+    auto profile = client::ScanProfile::create(command.query, query, *key, *value);
+    if (!profile) return connection->fail(request_id, profile.error());
+    query.profile = std::move(*profile);
+
+    const auto to_response = [query, request_id, follows = command.follows](const ConnectionPtr& state,
+                                                                            client::ScanPage& page) {
+        api::ProfileResponse response = to_profile_response(page, query);
+        response.is_following = follows && page.finished && !page.cancelled && !page.failure;
+        if (!response.is_following) return response;
+
+        response.scan.finished = false;
+        follow_profile(state, request_id, query, response);
+        return response;
+    };
+    start_scan(connection, request_id, query, to_response);
 }
 
 void pause_scan(const ConnectionPtr& connection, api::RequestId request_id, const api::PauseScan& command) {
@@ -247,17 +249,6 @@ void acknowledge_page(const ConnectionPtr& connection, api::RequestId request_id
     const auto found = connection->scans.find(command.scan);
     if (found != connection->scans.end()) found->second->acknowledge_page();
     connection->finish(request_id, api::Done{});
-}
-
-Awaitable<base::Result<api::TimesResponse>> count_records_by_time(client::ClusterClient& client,
-                                                                  api::CountByTime command) {
-    auto times = co_await client::count_by_time(client, command.topic, command.partitions, command.parts);
-    if (!times) co_return times.error();
-    api::TimesResponse response;
-    response.from_ms = times->from_ms;
-    response.to_ms = times->to_ms;
-    response.counts = std::move(times->counts);
-    co_return std::move(response);
 }
 
 } // namespace admin

@@ -52,6 +52,14 @@ public:
         if (!value) value = T();
         transfer(*value);
     }
+    /// Writing only reads the value.
+    template <class T>
+    void transfer(std::shared_ptr<const T>& shared) {
+        if (count(shared != nullptr, 1) == 0) return;
+        const auto value = shared ? std::const_pointer_cast<T>(shared) : std::make_shared<T>();
+        transfer(*value);
+        shared = value;
+    }
     template <class T>
     void transfer(std::vector<T>& list) {
         for (std::size_t i = 0, size = count(list.size(), input_.size()); i < size && !failed_; ++i)

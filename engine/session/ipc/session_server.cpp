@@ -1,6 +1,7 @@
 #include "session/ipc/session_server.h"
 
 #include "api/commands/all_commands.h"
+#include "api/commands/profile_commands.h"
 #include "session/ipc/codec.h"
 #include "session/ipc/pipe.h"
 
@@ -56,7 +57,7 @@ void SessionServer::on_message(std::uint64_t number, std::string_view message) {
     if (auto* cancel = request.command.get_if<api::CancelScan>()) cancel->scan = global_id(cancel->scan);
     if (auto* pause = request.command.get_if<api::PauseScan>()) pause->scan = global_id(pause->scan);
     if (auto* page = request.command.get_if<api::AcknowledgePage>()) page->scan = global_id(page->scan);
-    if (request.command.is<api::ScanRecords>() || request.command.is<api::AnalyzeTopic>())
+    if (request.command.is<api::ScanRecords>() || request.command.is<api::ProfileTopic>())
         sessions_.at(number)->streaming_requests.insert(global_id(request.request_id));
 
     host_.run(global_id(request.request_id), std::move(request.command));
@@ -73,6 +74,12 @@ void SessionServer::respond(api::RequestId request_id, api::ResponseBody body) {
     if (const auto* page = body.get_if<api::RecordsResponse>()) {
         for (const api::Record& record : page->records)
             remote.unread += record.size + std::int64_t{sizeof record};
+    }
+    if (const auto* profile = body.get_if<api::ProfileResponse>(); profile && profile->result) {
+        constexpr std::size_t field_bytes = 2000;
+        const profile::Result& result = *profile->result;
+        remote.unread +=
+            static_cast<std::int64_t>(result.summary.rows.bytes() + result.fields.size() * field_bytes);
     }
     remote.feed.respond(request_id % (1ULL << request_id_bits), std::move(body));
 

@@ -270,24 +270,7 @@ private slots:
                  std::string("other other replay replay replay replay replay replay replay replay"));
     }
 
-    void records_written_since_the_last_scan_rank_after_all_earlier_ones() {
-        ScriptedCluster scripted(1, 2);
-        const std::int64_t now = base::SystemClock().wall_ms();
-        for (int i = 0; i < 50; ++i) scripted.append(0, {"seen"}, now - 1000 + i);
-
-        Browser browser(scripted);
-        ScanQuery query;
-        query.limit = 10;
-        browser.read(query);
-        query.seen = browser.last.ends;
-        QCOMPARE(query.seen.size(), std::size_t{2});
-
-        scripted.append(1, {"new"}, 1000);
-        browser.read(query);
-        QCOMPARE(base::as_text(browser.records.back().value->bytes()), std::string_view("new"));
-    }
-
-    void a_replay_ranks_as_newest_and_keeps_its_position_across_scans() {
+    void a_backfill_is_last_in_write_order_but_not_newest_by_time() {
         ScriptedCluster scripted(2, 6);
         const std::int64_t now = base::SystemClock().wall_ms();
         for (int i = 0; i < 100; ++i) { // Partition 4 has been idle for a long time.
@@ -302,25 +285,9 @@ private slots:
         browser.read(query);
         VERIFY_ENDS_WITH(browser.values(), "live a b c");
 
-        const auto rescan = [&] {
-            query.seen.insert(query.seen.end(), browser.last.ends.begin(), browser.last.ends.end());
-            browser.read(query);
-        };
-
-        rescan();
-        VERIFY_ENDS_WITH(browser.values(), "live a b c");
-
-        // Later records rank after the replay, which stays after the records that preceded it.
-        const std::int64_t later = base::SystemClock().wall_ms();
-        scripted.append(1, {"elsewhere"}, later + 1);
-        rescan();
-        VERIFY_ENDS_WITH(browser.values(), "live a b c elsewhere");
-
-        scripted.append(4, {"behind"}, later + 2);
-        for (int round = 0; round < 3; ++round) {
-            rescan();
-            VERIFY_ENDS_WITH(browser.values(), "live a b c elsewhere behind");
-        }
+        query.order = ScanQuery::Order::time;
+        browser.read(query);
+        QCOMPARE(browser.values(), std::string("live live live live live live live live live live"));
     }
 
     void a_short_page_includes_a_partition_with_only_old_records() {

@@ -1,4 +1,3 @@
-#include "kafka/client/scan/record_times.h"
 #include "kafka/records/control.h"
 #include "serde/filter.h"
 #include "support/scan_browser.h"
@@ -541,26 +540,6 @@ private slots:
         Browser browser(scripted);
         QCOMPARE(browser.read(from(Start::newest)).size(), 3U);
         QCOMPARE(browser.largest, 2U);
-    }
-
-    void records_are_counted_by_time_without_being_fetched() {
-        ScriptedCluster scripted(2, 2);
-        scripted.append(0, {"a", "b", "c"}, 1000);
-        scripted.append(0, {"d"}, 1900);
-        scripted.append(1, {"e"}, 2000);
-
-        Browser browser(scripted);
-        std::optional<base::Result<client::RecordTimes>> times;
-        boost::asio::co_spawn(browser.context, client::count_by_time(browser.cluster, "orders", {}, 10),
-                              [&](std::exception_ptr, base::Result<client::RecordTimes> found) {
-                                  times.emplace(std::move(found));
-                              });
-        browser.run_until([&] { return times.has_value(); });
-
-        QVERIFY(*times);
-        QCOMPARE((*times)->from_ms, std::int64_t{1000});
-        QCOMPARE((*times)->to_ms, std::int64_t{2000});
-        QCOMPARE((*times)->counts, (std::vector<std::int64_t>{3, 0, 0, 0, 0, 0, 0, 0, 0, 2}));
     }
 
     void a_corrupt_batch_fails_the_scan_with_its_offset() {

@@ -78,7 +78,7 @@ private slots:
         scan.key = record("orders", "same", "").key;
         QCOMPARE(read(watch, scan).size(), std::size_t{18}); // Exact matches only, from three partitions.
     }
-    void an_analysis_covers_all_partitions_and_more_records_than_a_page() {
+    void a_profile_covers_all_partitions_and_more_records_than_a_page() {
         local::EmbeddedCluster session(*api::preset("dev"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
@@ -95,18 +95,40 @@ private slots:
         VERIFY_HOLDS(watch.ask(std::move(many)), api::ProduceResponse);
         VERIFY_HOLDS(watch.ask(api::DeleteRecords{"orders", 0, 500}), api::Done);
 
-        const auto analysis = watch.ask(api::AnalyzeTopic{"orders"}).get<api::AnalysisResponse>();
-        QVERIFY(!analysis.failure);
-        QCOMPARE(analysis.offsets_read, 2500);
-        QCOMPARE(analysis.offsets_total, 2500);
-        QCOMPARE(analysis.statistics.records, 2500);
-        QCOMPARE(analysis.statistics.values.nulls, 10);
-        QCOMPARE(analysis.statistics.hot_keys.at(0).records, 2000);
-        QCOMPARE(analysis.statistics.skew, 2.4); // Partition 1 is empty.
+        api::ProfileTopic command{{"orders"}, {.wants_fields = true}};
+        const auto response = watch.ask(command).get<api::ProfileResponse>();
+        QVERIFY(!response.scan.failure);
+        QCOMPARE(response.coverage.records, 2500);
+        QCOMPARE(response.result->matches, 2500);
+        QCOMPARE(response.result->fields.at(0).top.at(0).count, 2000);
+        QCOMPARE(response.result->fields.at(1).types.at(1).count, 10);
 
-        QVERIFY(watch.ask(api::AnalyzeTopic{"absent"}).get<api::AnalysisResponse>().failure);
+        command.sample_records = 500;
+        QCOMPARE(watch.ask(command).get<api::ProfileResponse>().coverage.unsampled, 2000);
+        QCOMPARE(watch.profiled->fields.at(0).top.at(0).count, 400);
+
+        QVERIFY(watch.ask(api::ProfileTopic{{"absent"}}).get<api::ProfileResponse>().scan.failure);
+        VERIFY_HOLDS(watch.ask(api::ProfileTopic{{"orders"}, {.split_by = "nothing"}}), api::Failed);
     }
-    void an_analysis_does_not_count_transaction_markers() {
+    void a_profile_follows_new_records_until_it_is_cancelled() {
+        local::EmbeddedCluster session(*api::preset("dev"), {});
+        Watcher watch(session);
+        VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+        VERIFY_HOLDS(watch.ask(create(topic("orders", 3))), api::Done);
+        write(watch, 0, live, "a", "1");
+
+        const api::RequestId id =
+            session.submit(api::ProfileTopic{{"orders"}, {.wants_partial_results = true}, {}, true});
+        for (int count = 1; count < 4; ++count) {
+            QVERIFY(watch.wait_for([&] { return watch.profiled && watch.profiled->matches == count; }));
+            write(watch, count % 3, live, "a", "1");
+        }
+
+        VERIFY_HOLDS(watch.ask(api::CancelScan{id}), api::Done);
+        QVERIFY(watch.wait_for([&] { return watch.finished.contains(id); }));
+        QVERIFY(watch.finished.at(id).get<api::ProfileResponse>().scan.cancelled);
+    }
+    void a_profile_does_not_count_transaction_markers() {
         local::EmbeddedCluster session(*api::preset("dev"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
@@ -124,10 +146,10 @@ private slots:
             return api::has_ended(writer().state) && watch.topics["orders"].records > writer().acknowledged;
         }));
 
-        const auto analysis = watch.ask(api::AnalyzeTopic{"orders"}).get<api::AnalysisResponse>();
-        QCOMPARE(analysis.statistics.records, writer().acknowledged);
-        QCOMPARE_GT(analysis.offsets_total, analysis.statistics.records);
-        QCOMPARE(analysis.offsets_read, analysis.offsets_total);
+        const auto response = watch.ask(api::ProfileTopic{{"orders"}}).get<api::ProfileResponse>();
+        QCOMPARE(response.result->records, writer().acknowledged);
+        QCOMPARE_GT(response.coverage.records, response.result->records);
+        QCOMPARE(response.coverage.unread, 0);
     }
     void a_job_writes_nothing_if_the_topic_would_reject_a_later_record() {
         local::EmbeddedCluster session(*api::preset("dev"), {});
@@ -158,16 +180,13 @@ private slots:
         VERIFY_HOLDS(written, api::ProduceResponse);
         QCOMPARE(written.get<api::ProduceResponse>().done, 100);
 
-        api::CountByTime query;
-        query.topic = "orders";
-        query.parts = 9;
-        const auto response = watch.ask(query);
-        VERIFY_HOLDS(response, api::TimesResponse);
-        const auto& times = response.get<api::TimesResponse>();
-        QCOMPARE(times.from_ms, live);
-        QCOMPARE(times.to_ms, live + 990);
-        // Each bucket covers 110 ms. The last one includes its upper bound.
-        QCOMPARE(times.counts, (std::vector<std::int64_t>{11, 11, 11, 11, 11, 11, 11, 11, 12}));
+        // The sample of a period is its end, and not that of the topic.
+        const api::ScanRecords period{
+            .topic = "orders", .start = api::FromTime{live + 200}, .until_ms = live + 499};
+        VERIFY_HOLDS(watch.ask(api::ProfileTopic{period, {}, 40}), api::ProfileResponse);
+        QCOMPARE(watch.profiled->histogram.counts.size(), 59U);
+        QCOMPARE(watch.profiled->matches, 30);
+        QCOMPARE(watch.profiled->first_ms, live + 200);
 
         auto filter = serde::Filter::parse("$.total >= 97 || $.total == 3");
         api::ScanRecords scan;

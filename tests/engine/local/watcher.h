@@ -1,7 +1,7 @@
 #pragma once
 // Sends commands to a Session and mirrors its rows as the window does. Use it only on the test's thread.
 
-#include "api/commands/record_commands.h"
+#include "api/commands/profile_commands.h"
 #include "api/commands/topic_commands.h"
 #include "api/session.h"
 
@@ -62,6 +62,7 @@ public:
     std::map<std::int32_t, api::LoadGeneratorRow> applications;
     std::map<std::string, api::GroupRow> groups;
     std::vector<api::Record> records;
+    std::shared_ptr<const profile::Result> profiled; ///< The latest of any profile.
     std::vector<api::Event> events;
     std::map<api::RequestId, api::ResponseBody> finished;
 
@@ -96,6 +97,8 @@ private:
             records.insert(records.end(), page->records.begin(), page->records.end());
             if (!page->finished) return;
         }
+        if (const auto* page = response.body.get_if<api::ProfileResponse>(); page && page->result)
+            profiled = page->result;
         if (!api::is_last(response.body)) return;
         finished.insert_or_assign(response.request_id, std::move(response.body));
     }

@@ -32,9 +32,9 @@ bool needs_schemas(const RecordView& record, SchemaResolver& schemas) {
 bool is_candidate(const RecordView& record, const ScanFilter& filter, std::int32_t partition) {
     if (record.timestamp > filter.until_ms) return false;
     if (filter.key && !(record.key && std::ranges::equal(*record.key, *filter.key))) return false;
-    if (filter.key_search && !filter.topic_decoder) {
+    if (filter.conditions.key && !filter.topic_decoder) {
         const auto schema_header = serde::find_schema_header(record.headers, serde::RecordPart::key);
-        if (!record.key || !filter.key_search->may_match(*record.key, schema_header)) return false;
+        if (!record.key || !filter.conditions.key->may_match(*record.key, schema_header)) return false;
     }
 
     LatestOffsets* const index = filter.latest_offsets;
@@ -49,38 +49,6 @@ bool is_candidate(const RecordView& record, const ScanFilter& filter, std::int32
         index->add(base::as_text(*record.key), {record.timestamp, partition, record.offset});
     else
         ++index->records_without_key;
-    return false;
-}
-
-/// Applies the search and the filter expression, and notes in `result` what the record needs from the
-/// registry.
-bool matches_content(const RecordView& record, const ScanFilter& filter, std::int32_t partition,
-                     BatchScan& result) {
-    if (filter.schemas && !filter.topic_decoder && needs_schemas(record, *filter.schemas))
-        result.needs_schemas = true;
-    if (result.needs_schemas) return false;
-    if (!filter.where && !filter.contains && !filter.key_search) return true;
-
-    serde::RecordFields fields{.key = record.key,
-                               .value = record.value,
-                               .partition = partition,
-                               .offset = record.offset,
-                               .timestamp_ms = record.timestamp,
-                               .schemas = filter.schemas ? &filter.schemas->cache() : nullptr,
-                               .topic_decoder = filter.topic_decoder};
-    fields.headers.reserve(record.headers.size());
-    for (const records::HeaderView& header : record.headers)
-        fields.headers.emplace_back(header.key, header.value);
-
-    std::optional<serde::Decoded> undecodable;
-    if ((!filter.key_search || filter.key_search->matches(fields, &undecodable)) &&
-        (!filter.where ||
-         filter.where->matches(fields, filter.schemas ? &undecodable : nullptr, filter.evidence)) &&
-        (!filter.contains || filter.contains->matches(fields, &undecodable)))
-        return true;
-
-    if (filter.schemas && undecodable && ++result.undecodable == 1)
-        result.undecodable_reason = filter.schemas->explain(*undecodable);
     return false;
 }
 
@@ -144,30 +112,18 @@ void copy_metadata(const RecordView& view, const BatchHeader& batch, ScanRecord&
 constexpr std::int64_t max_producer_delay_ms = 600'000;
 
 /// Ranks a replayed record (one with an old timestamp that follows the partition's newest timestamp) at the
-/// time when a scan first saw it. That is the latest time at which it could have been written.
+/// start of the scan. That is the latest time at which it could have been written.
 void rank_replayed_record(const RecordView& record, ScanPosition& position) {
     if (record.offset <= position.newest_at) return;
     if (record.timestamp >= position.newest_ms - max_producer_delay_ms) return;
 
-    const std::int64_t at = position.seen.empty() ? position.now_ms : position.seen.front().time_ms;
-    if (at <= position.reached_ms) return;
-    position.reached_ms = at;
-
-    ScanCursor& place = position.replays.emplace_back();
-    place.partition = position.partition;
-    place.offset = record.offset;
-    place.time_ms = at;
+    position.reached_ms = std::max(position.reached_ms, position.now_ms);
 }
 
 /// Updates `position` for the record and returns its sort key across partitions.
 std::int64_t rank_of(const RecordView& record, const ScanFilter& filter, ScanPosition& position) {
     std::int64_t& reached = position.reached_ms;
     reached = std::max(reached, record.timestamp);
-
-    while (!position.seen.empty() && position.seen.front().offset <= record.offset) {
-        reached = std::max(reached, position.seen.front().time_ms);
-        position.seen.erase(position.seen.begin());
-    }
 
     rank_replayed_record(record, position);
     const std::int64_t rank = std::min(reached, position.max_rank_ms);
@@ -182,6 +138,14 @@ base::Error corrupt_batch_error(const ScanPosition& position, const base::Error&
 
 bool has_possible_offset(const BatchHeader& header) {
     return header.base_offset >= 0 && header.base_offset <= max_batch_offset;
+}
+
+serde::ParsedRecord parser_for(const serde::Filter* where) {
+    if (!where) return {{}, {}};
+
+    serde::ParsedRecord parser(where->key_decoder(), where->value_decoder());
+    parser.payload(serde::RecordPart::value).limit_to(where->value_members());
+    return parser;
 }
 
 /// One call of scan_batches().
@@ -281,12 +245,53 @@ private:
         return true;
     }
 
-    /// Adds the current record to the result if it matches.
+    /// Applies the conditions to the current record, and counts it if it cannot be decoded.
+    bool matches_content() {
+        const serde::RecordConditions& conditions = filter_.conditions;
+        if (conditions.empty()) return true;
+
+        fields_.key = view_.key;
+        fields_.value = view_.value;
+        fields_.offset = view_.offset;
+        fields_.timestamp_ms = view_.timestamp;
+        fields_.headers.clear();
+        for (const records::HeaderView& header : view_.headers)
+            fields_.headers.emplace_back(header.key, header.value);
+        parsed_.reset(fields_);
+
+        undecodable_.reset();
+        if (conditions.match(parsed_, &undecodable_, filter_.evidence)) return true;
+
+        if (filter_.schemas && undecodable_ && ++result_.undecodable == 1)
+            result_.undecodable_reason = filter_.schemas->explain(*undecodable_);
+        return false;
+    }
+
+    void add_to_chunk(const base::Buffer& batch) {
+        if (view_.timestamp < filter_.from_ms) return;
+
+        profile::RecordChunk& chunk = result_.chunk;
+        chunk.partition = position_.partition;
+        if (chunk.batches.empty() || chunk.batches.back().data() != batch.data())
+            chunk.batches.push_back(batch);
+
+        chunk.records.push_back({view_.key, view_.value, view_.offset, view_.timestamp, chunk.headers.size(),
+                                 view_.headers.size()});
+        for (const records::HeaderView& header : view_.headers)
+            chunk.headers.emplace_back(header.key, header.value);
+    }
+
+    /// Adds the current record to the result if it matches. Returns whether it was copied.
     bool take_record(const records::BatchReader& reader, bool is_aborted) {
         ++result_.scanned;
         const std::int64_t rank = rank_of(view_, filter_, position_);
         if (!is_candidate(view_, filter_, position_.partition)) return false;
-        if (!matches_content(view_, filter_, position_.partition, result_)) return false;
+        if (filter_.schemas && !filter_.topic_decoder && needs_schemas(view_, *filter_.schemas))
+            result_.needs_schemas = true;
+        if (result_.needs_schemas) return false;
+
+        if (filter_.fills_chunk) add_to_chunk(reader.payload());
+        if (filter_.fills_chunk || !matches_content()) return false;
 
         ++result_.matched;
         if (view_.timestamp < filter_.from_ms || view_.timestamp > filter_.to_ms) return false;
@@ -322,6 +327,11 @@ private:
     AbortedTxnTracker transactions_;
     PayloadCopier copier_;
     RecordView view_;
+    serde::RecordFields fields_{.partition = position_.partition,
+                                .schemas = filter_.schemas ? &filter_.schemas->cache() : nullptr,
+                                .topic_decoder = filter_.topic_decoder};
+    serde::ParsedRecord parsed_ = parser_for(filter_.conditions.where.get());
+    std::optional<serde::Decoded> undecodable_;
     BatchScan result_;
     std::size_t found_bytes_ = 0;
 };

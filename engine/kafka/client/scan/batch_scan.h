@@ -8,13 +8,11 @@
 #include "kafka/records/reader.h"
 #include "kafka/wire/coordinator_json.h"
 #include "kafka/wire/messages/fetch.h"
+#include "profile/record_chunk.h"
+#include "serde/record_conditions.h"
 
 #include <limits>
 #include <set>
-
-namespace serde {
-class FilterEvidence;
-}
 
 namespace client {
 
@@ -32,10 +30,8 @@ struct ScanPosition {
     std::int64_t reached_ms = min_time_ms;    ///< Highest timestamp so far; no later record ranks lower.
     std::int64_t first_ms = max_time_ms;      ///< Sort key of the first record read.
     std::int64_t max_rank_ms = max_time_ms;   ///< Sort key of the record at `end`, if that has been read.
-    std::vector<ScanCursor> seen;             ///< Earlier end offsets and their times, sorted.
     std::int64_t newest_at = max_time_ms;     ///< Offset of the highest timestamp, if known.
     std::int64_t newest_ms = 0, now_ms = 0;   ///< That timestamp; the scan's start time.
-    std::vector<ScanCursor> replays;          ///< Where runs of replayed old timestamps begin.
     std::set<std::int64_t> aborted_producers; ///< Producers inside an aborted transaction.
 
     ScanPosition() = default;
@@ -44,10 +40,9 @@ struct ScanPosition {
 
 /// The conditions that a record must meet.
 struct ScanFilter {
-    std::shared_ptr<const serde::TextSearch> contains;
     std::optional<base::Bytes> key;
-    std::shared_ptr<const serde::KeySearch> key_search;
-    std::shared_ptr<const serde::Filter> where;
+    serde::RecordConditions conditions;
+    bool fills_chunk = false; ///< The records go to BatchScan::chunk, whatever `conditions` says.
     serde::FilterEvidence* evidence = nullptr;
     SchemaResolver* schemas = nullptr;
     wire::CoordinatorDecoder topic_decoder = nullptr;
@@ -112,6 +107,7 @@ struct BatchScan {
     std::size_t decoded_bytes = 0; ///< A measure of the work done.
     bool is_complete = false;      ///< Nothing is left in the batches.
     std::vector<ScanRecord> found; ///< in offset order
+    profile::RecordChunk chunk;
     std::int64_t scanned = 0;
     std::int64_t matched = 0; ///< Matches before the timestamp filter.
     /// Lookups were queued. Discard this result, and scan from the same position when they have finished.

@@ -1,5 +1,7 @@
 #include "kafka/client/scan/scan_state.h"
 
+#include "kafka/client/scan/scan_profile.h"
+
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/post.hpp>
 
@@ -33,16 +35,15 @@ Scan::State::State(std::shared_ptr<ClusterClient::State> c, ScanQuery q, OnPage 
       tick_timer(cluster->context), wake(cluster->context, boost::asio::steady_timer::time_point::max()) {
     if (query.start == Start::live) query.outlasts_outages = true;
     query.limit = std::max<std::int64_t>(1, query.limit);
-    if (query.latest_per_key) {
+    if (query.latest_per_key || query.profile) {
         query.read_committed = true;
-        query.control = false;
+        query.control = query.mark_aborted = false;
     }
 
     filter.until_ms = query.until_ms.value_or(max_time_ms);
-    filter.contains = query.contains;
     if (query.key) filter.key = base::Bytes(*query.key);
-    filter.key_search = query.key_search;
-    filter.where = query.where;
+    filter.conditions = {query.key_search, query.where, query.contains, query.schemas != nullptr};
+    filter.fills_chunk = query.profile != nullptr;
     filter.evidence = &evidence;
     filter.schemas = query.schemas.get();
     filter.topic_decoder = wire::coordinator_decoder(query.topic);
@@ -138,6 +139,7 @@ std::int64_t Scan::State::unread_offsets() const {
 void Scan::State::emit_page_if_due() {
     const bool is_held = paused || unacknowledged_pages >= max_unacknowledged_pages;
     if (is_finished || (is_held && !cancelled)) return;
+    if (query.profile && query.profile->has_result()) has_news = true;
     const bool has_progress =
         !ready.empty() || !warnings.empty() || scanned != shown_scanned || has_news || read_to_end;
     if (!has_progress) return;
@@ -160,8 +162,10 @@ void Scan::State::emit_page_if_due() {
     page.warnings = std::exchange(warnings, {});
     page.matched = matched;
     page.total = total;
-    if (query.on_record) page.offsets_left = unread_offsets();
+    if (query.profile && query.start != Start::live) page.offsets_left = unread_offsets();
+    page.offsets_unsampled = unsampled;
     page.bytes_read = fetcher->bytes_read();
+    page.bytes_per_offset = fetcher->bytes_per_offset();
     page.blocked_offsets = blocked_offsets;
     if (!read_to_end) page.waiting = waiting;
     has_news = false;
@@ -232,6 +236,11 @@ std::shared_ptr<Scan> Scan::start(const ClusterClient& client, ScanQuery query, 
         if (const auto self = weak.lock()) self->add_new_partitions(topic);
     };
     state->fetcher = std::make_shared<Fetcher>(state->cluster, state->query, on_change, on_topic);
+
+    if (state->query.profile) {
+        state->query.profile->listen(
+            [executor = state->wake.get_executor(), on_change] { boost::asio::post(executor, on_change); });
+    }
 
     boost::asio::post(state->cluster->context, [state] {
         state->tick();

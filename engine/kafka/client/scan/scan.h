@@ -17,6 +17,7 @@ class TextSearch;
 
 namespace client {
 
+class ScanProfile;
 class SchemaResolver;
 struct ScanRecord;
 
@@ -52,7 +53,6 @@ struct ScanQuery {
     std::shared_ptr<const serde::Filter> where;         ///< Null matches all records.
     std::int64_t limit = 500;                           ///< Records per page; ignored by live scans.
     std::vector<ScanCursor> after;                      ///< The previous page's `next` (`ends` for live).
-    std::vector<ScanCursor> seen;                       ///< `ends` of earlier scans, to date newer records.
     std::vector<ScanCursor> before; ///< `ends` of the first page; later records are ignored.
     /// The result ends before `limit` with the record that reaches this size, and `next` continues it.
     std::int64_t max_bytes = std::numeric_limits<std::int64_t>::max();
@@ -66,6 +66,12 @@ struct ScanQuery {
     /// no order across partitions. REQUIRES: `start` is `oldest`, and `order` is `written`. The offsets of
     /// `after` must be in the log.
     std::function<void(const ScanRecord&)> on_record;
+    /// Like `on_record`, but the profile gets the records, and applies the conditions on their contents. It
+    /// implies `read_committed`. Any start but `newest` is allowed. The last page follows its last result.
+    std::shared_ptr<ScanProfile> profile;
+    /// With `profile`: reads at most about this many records, the last of each partition in proportion. For
+    /// large records, the sample is as much smaller as profile::sample_bytes requires.
+    std::optional<std::int64_t> sample_records;
     bool read_committed = false;
     bool control = false;      ///< Includes transaction markers.
     bool mark_aborted = false; ///< Sets each record's transaction status (read_uncommitted only).
@@ -109,18 +115,19 @@ struct ScanRecord {
 };
 
 struct ScanPage {
-    std::vector<ScanRecord> records; ///< At most 500 or about 2 MiB, in ascending scan order.
-    std::int64_t scanned = 0;        ///< Records read so far.
-    std::int64_t matched = 0;        ///< So far; can exceed the records returned.
-    std::int64_t total = 0;          ///< Known number of records to read; 0 for live scans.
-    std::int64_t offsets_left = 0;   ///< With `on_record`: how much of `total` is still unread.
-    std::int64_t bytes_read = 0;     ///< Bytes fetched so far, before decompression.
-    bool finished = false;           ///< True on the last page.
+    std::vector<ScanRecord> records;    ///< At most 500 or about 2 MiB, in ascending scan order.
+    std::int64_t scanned = 0;           ///< Records read so far.
+    std::int64_t matched = 0;           ///< So far; can exceed the records returned.
+    std::int64_t total = 0;             ///< Known number of records to read; 0 for live scans.
+    std::int64_t offsets_left = 0;      ///< With a profile: how much of `total` is still unread.
+    std::int64_t offsets_unsampled = 0; ///< What `sample_records` has left out of `total`.
+    std::int64_t bytes_read = 0;        ///< Bytes fetched so far, before decompression.
+    std::int64_t bytes_per_offset = 0;  ///< The average so far, before decompression.
+    bool finished = false;              ///< True on the last page.
     bool cancelled = false;
     std::optional<base::Error> failure; ///< Set only on the last page.
     std::vector<ScanCursor> next;       ///< Last page: the cursor, or empty at the end.
-    std::vector<ScanCursor> ends;       ///< Last page: the end offsets at the scan's start,
-                                        ///< preceded by the starts of replayed runs.
+    std::vector<ScanCursor> ends;       ///< Last page: the end offsets at the scan's start.
     /// Since the last page: truncations, and records that were deleted before the scan could read them.
     std::vector<std::string> warnings;
     /// Last page, or any page of a live scan: why `where` could not match any record.

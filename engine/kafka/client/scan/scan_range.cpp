@@ -6,9 +6,11 @@
 #include "kafka/client/scan/fetch_error.h"
 #include "kafka/client/scan/scan_state.h"
 #include "kafka/client/scan/schema_resolver.h"
+#include "profile/profile.h"
 
 #include <algorithm>
 #include <boost/asio/co_spawn.hpp>
+#include <cmath>
 #include <fmt/format.h>
 
 namespace client {
@@ -19,6 +21,7 @@ constexpr std::int64_t search_depth = 10'000; // Initial depth per partition for
 constexpr std::int64_t spare_offsets = 3000, spare_bytes = 16 << 20;
 /// More of the newest records than this are not held in memory, but counted first and then read again.
 constexpr std::int64_t max_held_records = 50'000, max_held_bytes = 16 << 20;
+constexpr std::int64_t max_look_back_bytes = 512 << 20;
 
 /// The result of one ListOffsets query.
 struct OffsetLookup {
@@ -96,15 +99,41 @@ Awaitable<base::Result<>> check_cursors(std::shared_ptr<ClusterClient::State> cl
     co_return base::Result<>();
 }
 
+/// Keeps the same part of each partition, so that their proportions stay true. That part ends at the end
+/// time, or later if there is room. Returns the number of offsets that remain, at most about `records`.
+std::int64_t narrow_to_sample(ScanPositions& positions, const std::vector<Scan::State::Range>& ranges,
+                              std::int64_t records) {
+    const auto end_of_period = [&](std::size_t i) {
+        const std::int64_t offset = ranges[i].after_until_time;
+        return std::max(positions[i].next,
+                        offset < 0 ? positions[i].end : std::min(offset, positions[i].end));
+    };
+
+    double in_period = 0;
+    for (std::size_t i = 0; i < positions.size(); ++i)
+        in_period += static_cast<double>(end_of_period(i) - positions[i].next);
+    const double part = std::min(1.0, static_cast<double>(records) / std::max(1.0, in_period));
+    const auto spare = static_cast<std::int64_t>(std::max(0.0, static_cast<double>(records) - in_period));
+
+    std::int64_t later = 0, kept = 0;
+    for (std::size_t i = 0; i < positions.size(); ++i)
+        later += std::max<std::int64_t>(0, positions[i].end - end_of_period(i));
+
+    for (std::size_t i = 0; i < positions.size(); ++i) {
+        ScanPosition& position = positions[i];
+        const std::int64_t end = end_of_period(i);
+        if (part < 1)
+            position.next = end - std::llround(std::ceil(static_cast<double>(end - position.next) * part));
+        if (later > spare) position.end = std::min(position.end, end + spare / std::ssize(positions));
+        kept += std::max<std::int64_t>(0, position.end - position.next);
+    }
+    return kept;
+}
+
 } // namespace
 
 Awaitable<base::Result<>> Scan::State::read_all() {
     const auto self = shared_from_this();
-
-    // In the `ends` of an earlier scan, the starts of replayed runs precede the end of their partition.
-    std::map<std::int32_t, ScanCursor> last_cursors;
-    for (const ScanCursor& cursor : std::exchange(query.after, {})) last_cursors[cursor.partition] = cursor;
-    for (const auto& [partition, cursor] : last_cursors) query.after.push_back(cursor);
 
     Retry retry = cluster->retry();
     auto found = co_await find_ranges();
@@ -121,7 +150,11 @@ Awaitable<base::Result<>> Scan::State::read_all() {
     }
 
     if (query.start == Start::newest) co_return co_await read_backward();
-    co_return co_await read_forward();
+    const auto read = co_await read_forward();
+    if (!query.profile) co_return read;
+
+    const auto profiled = co_await finish_profile();
+    co_return read ? profiled : read;
 }
 
 Awaitable<base::Result<>> Scan::State::find_ranges() {
@@ -168,7 +201,7 @@ Awaitable<base::Result<>> Scan::State::list_ranges(Topic topic, bool refreshes) 
     const bool is_live = query.start == Start::live, committed = query.read_committed;
     const bool skips = scans_all_partitions && (is_live || !query.outlasts_outages);
     const std::int64_t start_time = std::max<std::int64_t>(0, query.start_value);
-    OffsetLookup written, last, first, newest, by_time;
+    OffsetLookup written, last, first, newest, by_time, later;
 
     // In this order, a record that is written between the first two requests does not look like a
     // transaction.
@@ -178,6 +211,10 @@ Awaitable<base::Result<>> Scan::State::list_ranges(Topic topic, bool refreshes) 
     lookups.push_back(look_up(*cluster, query, earliest, false, skips, first));
     if (query.start == Start::time)
         lookups.push_back(look_up(*cluster, query, start_time, committed, skips, by_time));
+    if (query.sample_records && query.until_ms && !is_live) {
+        const std::int64_t time = std::clamp<std::int64_t>(*query.until_ms, -1, max_time_ms - 1) + 1;
+        lookups.push_back(look_up(*cluster, query, time, committed, skips, later));
+    }
     // Records after the highest timestamp were written later than it. If the broker does not support this
     // lookup, only the timestamps that are read determine the order.
     if (query.start == Start::newest && !filter.by_time)
@@ -206,6 +243,7 @@ Awaitable<base::Result<>> Scan::State::list_ranges(Topic topic, bool refreshes) 
         range.end = std::max(range.first, last.found[partition].offset);
         range.leader_epoch = last.found[partition].leader_epoch;
         range.at_start_time = by_time.found[partition].offset;
+        if (later.found.contains(partition)) range.after_until_time = later.found[partition].offset;
         range.newest_at = newest.found[partition].offset;
         range.newest_ms = newest.found[partition].timestamp;
         blocked_offsets +=
@@ -318,7 +356,7 @@ Awaitable<base::Result<>> Scan::State::read_forward() {
     if (filter.by_time) {
         top_records.emplace(TopRecords::End::first, static_cast<std::size_t>(query.limit), 0,
                             query.max_bytes);
-    } else if (query.start != Start::live && !query.on_record)
+    } else if (query.start != Start::live && !is_unordered())
         merge.emplace();
 
     Fetcher::Plan plan;
@@ -339,9 +377,32 @@ Awaitable<base::Result<>> Scan::State::read_forward() {
         }
     }
 
+    if (query.sample_records && query.start != Start::live && !query.latest_per_key)
+        co_return co_await read_sample(std::move(positions));
+
     const auto done = co_await read_ranges(std::move(positions), std::move(plan));
     if (!done) co_return done.error();
     co_return base::Result<>();
+}
+
+Awaitable<base::Result<>> Scan::State::read_sample(ScanPositions positions) {
+    const auto self = shared_from_this();
+    const std::int64_t all_offsets = total;
+    const std::int64_t max_bytes =
+        profile::sample_bytes * std::max<std::int64_t>(1, *query.sample_records / profile::sample_records);
+
+    for (std::int64_t records = *query.sample_records;;) {
+        ScanPositions sample = positions;
+        total = narrow_to_sample(sample, ranges, records);
+        unsampled = all_offsets - total;
+
+        // One record of each partition is read whatever its size.
+        const auto limit = total > std::ssize(sample) ? std::optional(max_bytes) : std::nullopt;
+        const auto is_read = co_await read_ranges(std::move(sample), {}, limit);
+        if (!is_read) co_return is_read.error();
+        if (*is_read || profiled_bytes > 0) co_return base::Result<>();
+        records = std::min(records / 2, max_bytes / (fetcher->bytes_per_offset() + 1));
+    }
 }
 
 void Scan::State::add_new_partitions(const Topic& topic) {
@@ -397,11 +458,6 @@ ScanPosition Scan::State::backward_position(Range& range, std::int64_t from) con
         position.newest_ms = range.newest_ms;
         position.now_ms = started_ms;
     }
-
-    for (const ScanCursor& place : query.seen)
-        if (place.partition == range.partition) position.seen.push_back(place);
-    const auto rank = [](const ScanCursor& place) { return std::pair(place.offset, place.time_ms); };
-    std::ranges::sort(position.seen, {}, rank);
 
     // Earlier records must not rank after those that have been read, or a page could have a gap.
     position.max_rank_ms = range.max_rank_ms = std::min(range.max_rank_ms, range.first_ms);
@@ -494,7 +550,8 @@ Awaitable<base::Result<>> Scan::State::read_newest(std::int64_t limit, std::int6
     Fetcher::Plan plan;
     plan.is_at_log_end = query.after.empty() && total_before == 0;
     std::optional<std::int64_t> guess_bytes;
-    if (!filtered() && !filter.by_time && total_before == 0) guess_bytes = spare_bytes;
+    if (!filtered() && total_before == 0 && (!filter.by_time || query.after.empty()))
+        guess_bytes = spare_bytes;
 
     for (;; plan.is_at_log_end = false) {
         ScanPositions positions;
@@ -525,6 +582,25 @@ Awaitable<base::Result<>> Scan::State::read_newest(std::int64_t limit, std::int6
     }
 }
 
+/// One record from a wrong clock, early in a large log, must not cause all of that log to be read.
+void Scan::State::limit_look_back(std::vector<std::int64_t>& from) {
+    std::int64_t offsets_left = max_look_back_bytes / (fetcher->bytes_per_offset() + 1);
+    for (std::size_t i = 0; i < ranges.size(); ++i) {
+        const std::int64_t distance = std::max<std::int64_t>(0, ranges[i].read_from - from[i]);
+        if (distance <= offsets_left) {
+            offsets_left -= distance;
+            continue;
+        }
+
+        const std::string warning = fmt::format(
+            "Partition {} has newer records from offset {} on. They are not shown, because they are "
+            "over {} MiB before its end. Read from that offset to see them.",
+            ranges[i].partition, from[i], max_look_back_bytes >> 20U);
+        if (!std::exchange(ranges[i].is_look_back_limited, true)) warnings.push_back(warning);
+        from[i] = ranges[i].read_from;
+    }
+}
+
 Awaitable<base::Result<std::vector<std::int64_t>>> Scan::State::required_start_offsets(std::int64_t depth) {
     const auto self = shared_from_this();
     const std::optional<std::int64_t> threshold = top_records->threshold();
@@ -539,6 +615,7 @@ Awaitable<base::Result<std::vector<std::int64_t>>> Scan::State::required_start_o
             const std::int64_t offset = i < found->size() ? (*found)[i].offset : -1;
             from.push_back(offset < 0 ? ranges[i].read_from : offset);
         }
+        limit_look_back(from);
         co_return from;
     }
 

@@ -2,6 +2,7 @@
 // are received and the next requests are sent in between.
 
 #include "io/net/completion_token.h"
+#include "kafka/client/scan/scan_profile.h"
 #include "kafka/client/scan/scan_state.h"
 #include "kafka/client/scan/schema_resolver.h"
 
@@ -33,10 +34,11 @@ Awaitable<base::Result<bool>> Scan::State::read_ranges(ScanPositions positions, 
 
     while (!stopping) {
         is_woken = false;
-        if (max_bytes && fetcher->bytes_per_offset() > *max_bytes / std::max<std::int64_t>(1, total))
-            co_return false;
+        if (max_bytes && appears_to_exceed(*max_bytes)) co_return false;
+        if (const auto refusal = query.profile ? query.profile->failure() : std::nullopt) co_return *refusal;
 
-        if (!paused && ready.size() <= max_undelivered_pages) {
+        if (!paused && ready.size() <= max_undelivered_pages &&
+            !(query.profile && query.profile->is_full())) {
             const auto has_decoded = co_await decode_queues();
             if (!has_decoded) co_return has_decoded.error();
             if (!*has_decoded && fetcher->failure()) co_return *fetcher->failure();
@@ -55,6 +57,22 @@ Awaitable<base::Result<bool>> Scan::State::read_ranges(ScanPositions positions, 
             co_await wake.async_wait(net::awaiting);
     }
     co_return true;
+}
+
+bool Scan::State::appears_to_exceed(std::int64_t max_bytes) const {
+    // A profile cannot begin again, so it goes on as long as the estimate is not far off.
+    if (profiled_bytes > 0) return profiled_bytes / 2 > max_bytes;
+    return fetcher->bytes_per_offset() > max_bytes / std::max<std::int64_t>(1, total);
+}
+
+Awaitable<base::Result<>> Scan::State::finish_profile() {
+    const auto self = shared_from_this();
+    fetcher->drop_batches();
+    query.profile->flush();
+
+    while (!stopping && query.profile->is_flushing()) co_await wake.async_wait(net::awaiting);
+    if (const auto refusal = query.profile->failure()) co_return *refusal;
+    co_return base::Result<>();
 }
 
 Awaitable<base::Result<bool>> Scan::State::decode_queues() {
@@ -236,9 +254,11 @@ bool Scan::State::was_on_previous_page(const ScanRecord& record) const {
 void Scan::State::collect_records(ScanPosition& position, BatchScan scan, std::vector<ScanRecord>& live) {
     scanned += scan.scanned;
 
-    // Report replayed runs, so that the next scan ranks them in the same way.
-    ends.insert(ends.begin(), position.replays.begin(), position.replays.end());
-    position.replays.clear();
+    if (!scan.chunk.records.empty()) {
+        const std::size_t overhead = static_cast<std::size_t>(scan.scanned) * sizeof(ScanRecord);
+        profiled_bytes += static_cast<std::int64_t>(std::max(scan.decoded_bytes, overhead + 1) - overhead);
+        query.profile->add(std::move(scan.chunk), scan.decoded_bytes);
+    }
 
     if (merge) return merge->add(std::move(scan.found), position);
     matched += scan.matched;
@@ -273,6 +293,7 @@ void Scan::State::stop_reading() {
     wake_reader();
     tick_timer.cancel();
     fetcher->stop();
+    if (query.profile) query.profile->listen(nullptr);
 }
 
 } // namespace client

@@ -19,11 +19,13 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
         std::int32_t partition = 0;
         std::int64_t first = 0, end = 0;
         std::int64_t read_from = 0;
-        std::int64_t first_ms = max_time_ms;         // Sort key of the record at read_from.
-        std::int64_t max_rank_ms = max_time_ms;      // The lowest sort key in [read_from, end).
-        std::int64_t at_start_time = -1;             // With Start::time: the first offset, if there is one.
+        std::int64_t first_ms = max_time_ms;    // Sort key of the record at read_from.
+        std::int64_t max_rank_ms = max_time_ms; // The lowest sort key in [read_from, end).
+        std::int64_t at_start_time = -1;        // With Start::time: the first offset, if there is one.
+        std::int64_t after_until_time = -1;     // For a sample: the first offset after `until_ms`, if any.
         std::int64_t newest_at = -1, newest_ms = -1; // The highest timestamp's offset and value, if known.
         std::int32_t leader_epoch = -1;              // In which `end` was read.
+        bool is_look_back_limited = false;
         bool done() const { return read_from <= first; }
     };
 
@@ -39,6 +41,10 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
     /// Warns of keys that have records only between the ends of the ranges and `log_ends`.
     Awaitable<base::Result<>> check_later_keys(const std::vector<PartitionOffset>& log_ends);
     Awaitable<base::Result<>> read_forward();
+    /// Narrows the positions to a sample, and reads that.
+    Awaitable<base::Result<>> read_sample(ScanPositions positions);
+    /// Waits for the profile's last result.
+    Awaitable<base::Result<>> finish_profile();
     Awaitable<bool> add_partition_when_online(std::int32_t partition);
     void add_new_partitions(const Topic& topic);
     Awaitable<base::Result<>> read_backward();
@@ -48,7 +54,9 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
     Awaitable<base::Result<>> stream_newest(std::vector<std::int64_t> log_ends);
     /// Returns the offset that each partition must be read back to, so that no newer record is missed.
     Awaitable<base::Result<std::vector<std::int64_t>>> required_start_offsets(std::int64_t depth);
+    void limit_look_back(std::vector<std::int64_t>& from);
     bool has_older_records() const;
+    bool is_unordered() const { return query.on_record || query.profile; }
     ScanPosition forward_position(const Range& range) const;
     ScanPosition backward_position(Range& range, std::int64_t from) const;
     bool filtered() const {
@@ -61,6 +69,7 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
     /// ranges appear to hold more than `max_bytes`.
     Awaitable<base::Result<bool>> read_ranges(ScanPositions positions, Fetcher::Plan plan = {},
                                               std::optional<std::int64_t> max_bytes = {});
+    bool appears_to_exceed(std::int64_t max_bytes) const;
     /// Decodes for a short time. Returns whether there was anything to decode.
     Awaitable<base::Result<bool>> decode_queues();
     PartitionQueue* next_queue();
@@ -118,8 +127,9 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
     int unacknowledged_pages = 0;
     std::vector<std::string> warnings; // For the next page.
     bool has_warned_of_compaction = false;
+    std::int64_t profiled_bytes = 0;
     std::vector<ScanCursor> next, ends;
-    std::int64_t scanned = 0, matched = 0, total = 0, shown_scanned = 0, blocked_offsets = 0;
+    std::int64_t scanned = 0, matched = 0, total = 0, shown_scanned = 0, blocked_offsets = 0, unsampled = 0;
     std::string waiting;
     bool has_news = false; // A page is due even without records.
     bool stopping = false, paused = false, read_to_end = false, is_finished = false, cancelled = false;
