@@ -1,5 +1,6 @@
 #include "app/ctl/kafka_client.h"
 
+#include "api/commands/session_commands.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/external/production_guard.h"
 #include "app/ctl/output.h"
@@ -95,6 +96,15 @@ std::unique_ptr<client::WaitingClient> connect_external(const Invocation& call, 
     return client;
 }
 
+BrokerAccess local_access(const BlockingSession& cluster) {
+    const api::ClusterRow& row = cluster.rows().cluster;
+    auto bootstrap = net::parse_bootstrap(row.bootstrap);
+    if (!bootstrap) throw Failure(fmt::format("The cluster on {} is not ready yet.", row.data_dir));
+
+    auto owner = unwrap(local::load_admin_connection(row.data_dir));
+    return BrokerAccess{std::move(*bootstrap), std::move(owner), std::nullopt, row.cluster_id, row.data_dir};
+}
+
 } // namespace
 
 base::Result<client::ClusterOptions> client_options_of(const BrokerAccess& access) {
@@ -121,14 +131,7 @@ BrokerAccess broker_access_of(const Invocation& call, const Impacts& impacts) {
         return access;
     }
 
-    const BlockingSession cluster(call, BlockingSession::Rows::with);
-
-    const api::ClusterRow& row = cluster.rows().cluster;
-    auto bootstrap = net::parse_bootstrap(row.bootstrap);
-    if (!bootstrap) throw Failure(fmt::format("The cluster on {} is not ready yet.", row.data_dir));
-
-    auto owner = unwrap(local::load_admin_connection(row.data_dir));
-    return BrokerAccess{std::move(*bootstrap), std::move(owner), std::nullopt, row.cluster_id, row.data_dir};
+    return local_access(BlockingSession(call, BlockingSession::Rows::with));
 }
 
 std::unique_ptr<client::WaitingClient> connect_client(const Invocation& call, const Impacts& impacts) {
@@ -142,6 +145,21 @@ std::unique_ptr<client::WaitingClient> connect_client(const Invocation& call, co
 
     BrokerAccess access;
     auto client = connect_external(call, *selection->context, impacts, access);
+    client::connect_ahead(**client);
+    return client;
+}
+
+std::unique_ptr<client::WaitingClient> connect_reader(const Invocation& call,
+                                                      const ClusterSelection& cluster) {
+    if (!cluster.context) {
+        BlockingSession session(cluster, BlockingSession::Rows::with,
+                                call.timeout.value_or(std::chrono::seconds(20)));
+        unwrap(session.request(api::Ping{}));
+        return make_client(call, local_access(session));
+    }
+
+    BrokerAccess access;
+    auto client = connect_external(call, *cluster.context, {}, access);
     client::connect_ahead(**client);
     return client;
 }

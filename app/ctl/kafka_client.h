@@ -4,6 +4,7 @@
 
 #include "app/ctl/output.h"
 
+#include "app/ctl/cluster_selection.h"
 #include "kafka/client/waiting_client.h"
 #include "session/local/control/cluster_access.h"
 #include "session/local/security/admin_connection.h"
@@ -25,6 +26,9 @@ base::Result<client::ClusterOptions> client_options_of(const BrokerAccess& acces
 /// reading. They throw a Failure.
 BrokerAccess broker_access_of(const Invocation& call, const Impacts& impacts);
 std::unique_ptr<client::WaitingClient> connect_client(const Invocation& call, const Impacts& impacts);
+/// For reading records from any cluster, not only the selected one.
+std::unique_ptr<client::WaitingClient> connect_reader(const Invocation& call,
+                                                      const ClusterSelection& cluster);
 
 /// See contexts::record_property(). It comes from -X, the properties file or the context.
 std::optional<std::string> client_property(const Invocation& call, std::string_view key);

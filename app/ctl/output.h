@@ -19,6 +19,7 @@ std::size_t width_of(std::string_view text);
 class Table {
 public:
     Table(std::initializer_list<std::string> head) { rows_.emplace_back(head); }
+    explicit Table(std::vector<std::string> head) { row(std::move(head)); }
     void row(std::vector<std::string> cells);
     std::string text() const;
 

@@ -28,6 +28,7 @@ const std::vector<Command>& commands() {
                                   document_commands,
                                   clone_commands,
                                   topic_commands,
+                                  topic_contents_commands,
                                   produce_commands,
                                   template_commands,
                                   consume_commands,

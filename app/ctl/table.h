@@ -94,6 +94,7 @@ Commands tiered_storage_commands();
 Commands segments_commands();
 Commands template_commands();
 Commands topic_commands();
+Commands topic_contents_commands();
 Commands trace_commands();
 Commands transaction_commands();
 Commands user_commands();

@@ -1,22 +1,20 @@
 // ripariumctl consume: prints records to standard output.
 
 #include "app/ctl/kafka_client.h"
-#include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/records/record_schemas.h"
 #include "app/ctl/records/scan_reporter.h"
+#include "app/ctl/records/selection_options.h"
 #include "app/ctl/table.h"
 #include "base/text.h"
 #include "base/times.h"
 #include "kafka/client/group_reader.h"
 #include "kafka/client/record_formatter.h"
-#include "platform/decoder_command.h"
 #include "platform/descriptor.h"
 #include "platform/resources.h"
 #include "platform/signals.h"
 #include "platform/terminal.h"
-#include "serde/filter.h"
 #include "serde/filter_hint.h"
 
 #include <csignal>
@@ -40,15 +38,6 @@ struct ConsumeOptions {
     std::optional<std::string> suggested_filter; ///< If the text of --grep looks like a filter.
 };
 
-/// Parses a non-negative integer option, if given.
-void read_number(const Invocation& call, std::string_view option, std::int64_t& into) {
-    const auto text = call.value(option);
-    if (!text) return;
-    const auto value = integer(*text);
-    if (!value || *value < 0) throw UsageError(fmt::format("{} must be a non-negative integer.", option));
-    into = *value;
-}
-
 /// Parses the start position. At most one start option is allowed.
 void read_start(const Invocation& call, ConsumeOptions& consume_options) {
     client::ScanQuery& query = consume_options.query;
@@ -63,7 +52,7 @@ void read_start(const Invocation& call, ConsumeOptions& consume_options) {
         }
     }
 
-    if (call.has("--group") && (start_options > 0 || !query.partitions.empty())) {
+    if (call.has("--group") && (start_options > 0 || call.has("--partition"))) {
         throw UsageError("--group resumes from the group's committed offsets in its assigned partitions. "
                          "It cannot be combined with a start option or --partition.");
     }
@@ -80,30 +69,19 @@ void read_start(const Invocation& call, ConsumeOptions& consume_options) {
         }
     }
 
-    read_number(call, "--offset", query.start_value);
-    read_number(call, "--tail", query.limit);
-    if (const auto since = timestamp_ms_option(call, "--since"))
-        query.start_value = std::max<std::int64_t>(0, *since);
+    query.limit = non_negative_option(call, "--tail", query.limit);
 }
 
-/// Parses --until and --latest-per-key, after the start position.
-void read_end(const Invocation& call, client::ScanQuery& query) {
-    query.latest_per_key = call.has("--latest-per-key");
-    query.until_ms = timestamp_ms_option(call, "--until");
-
-    std::string_view conflict;
-    const bool skips_records = query.until_ms || query.latest_per_key || call.has("--where") ||
-                               call.has("--grep") || call.has("--key");
+/// Refuses the selections that a group or --follow cannot have.
+void check_selection(const Invocation& call, const client::ScanQuery& query) {
+    const bool skips_records =
+        query.until_ms || query.latest_per_key || query.where || query.contains || query.key_search;
     if (call.has("--group") && skips_records) {
-        conflict = "--group cannot be combined with --where, --grep, --key, --until or --latest-per-key: it "
-                   "would commit the skipped records. Leave out --group to search the topic.";
-    } else if (query.until_ms && call.has("--follow"))
-        conflict = "--until cannot be combined with --follow.";
-    else if (query.until_ms && query.start == Start::time && *query.until_ms < query.start_value)
-        conflict = "--until is earlier than --since.";
-    if (!conflict.empty()) throw UsageError(std::string(conflict));
-
-    if (query.latest_per_key && query.start == Start::live) query.start = Start::oldest;
+        throw UsageError(
+            "--group cannot be combined with --where, --grep, --key, --until or --latest-per-key: "
+            "it would commit the skipped records. Leave out --group to search the topic.");
+    }
+    if (query.until_ms && call.has("--follow")) throw UsageError("--until cannot be combined with --follow.");
 }
 
 /// An option wins over the client property isolation.level.
@@ -115,51 +93,6 @@ void read_isolation(const Invocation& call, client::ScanQuery& query) {
     query.mark_aborted = wants_all || (!call.has("--read-committed") && !query.latest_per_key &&
                                        client_property(call, "isolation.level") == "read_uncommitted");
     query.read_committed = !query.mark_aborted;
-}
-
-/// Parses --key-format or --value-format.
-void read_decoder(const Invocation& call, std::string_view option, std::optional<serde::Decoder>& into) {
-    const auto spec = call.value(option);
-    if (!spec) return;
-    auto made = serde::Decoder::from_spec(*spec);
-    if (!made) throw UsageError(fmt::format("{}: {}", option, made.error().detail));
-    into = std::move(*made);
-}
-
-/// Parses --decoder-command, after the formats. It is for values, unless a format is `command`.
-void read_decoder_command(const Invocation& call, std::optional<serde::Decoder>& key,
-                          std::optional<serde::Decoder>& value) {
-    const auto command_line = call.value("--decoder-command");
-    if (!command_line) return;
-
-    const auto is_command = [](const auto& it) { return it && it->format() == serde::Format::command; };
-    if (value && !is_command(value) && !is_command(key))
-        throw UsageError("--decoder-command needs --key-format command or --value-format command.");
-
-    constexpr std::chrono::seconds max_wait(30);
-    const serde::Decoder decoder(platform::make_decoder_command(*command_line, {max_wait, max_wait}));
-    if (is_command(value) || !is_command(key)) value = decoder;
-    if (is_command(key)) key = decoder;
-}
-
-void read_filter(const Invocation& call, ConsumeOptions& consume_options) {
-    const serde::Decoder key = consume_options.output.key.value_or(serde::Decoder());
-    const serde::Decoder value = consume_options.output.value.value_or(serde::Decoder());
-    if (const auto search = call.value("--grep")) {
-        consume_options.query.contains = std::make_shared<serde::TextSearch>(*search, key, value);
-        consume_options.suggested_filter = serde::suggest_filter(*search);
-    }
-    if (const auto wanted = call.value("--key"))
-        consume_options.query.key_search = std::make_shared<serde::KeySearch>(*wanted, key);
-
-    const auto text = call.value("--where");
-    if (!text) return;
-
-    auto parsed = serde::Filter::parse(*text, key, value, {.utc = call.has("--utc")});
-    if (const auto* problem = std::get_if<serde::FilterProblem>(&parsed))
-        throw UsageError(fmt::format("--where, {}.", phrase(*problem)));
-    consume_options.query.where =
-        std::make_shared<const serde::Filter>(std::move(std::get<serde::Filter>(parsed)));
 }
 
 /// Parses --output and --columns, after the decoders.
@@ -209,16 +142,19 @@ ConsumeOptions parse_consume_options(const Invocation& call) {
         output.topic_decoder = wire::coordinator_decoder(query.topic);
     }
 
-    for (const std::string& text : call.values("--partition"))
-        query.partitions.push_back(parse_partition_option(text));
+    const RecordFormats formats = read_formats(call);
+    output.key = formats.key;
+    output.value = formats.value;
+
     read_start(call, consume_options);
-    read_end(call, query);
+    read_selection(call, formats, query);
+    check_selection(call, query);
+    if (query.latest_per_key && query.start == Start::live) query.start = Start::oldest;
+    if (const auto search = call.value("--grep"))
+        consume_options.suggested_filter = serde::suggest_filter(*search);
+
     read_isolation(call, query);
-    read_number(call, "--max-messages", consume_options.count);
-    read_decoder(call, "--key-format", output.key);
-    read_decoder(call, "--value-format", output.value);
-    read_decoder_command(call, output.key, output.value);
-    read_filter(call, consume_options);
+    consume_options.count = non_negative_option(call, "--max-messages", no_limit);
     read_writer(call, output);
     read_format(call, output);
 
@@ -413,52 +349,33 @@ void consume(const Invocation& call) {
 
 Commands consume_commands() {
     return {
-        {"consume",
-         "TOPIC",
-         "Print a topic's records and exit at the end of the log",
-         Target::brokers,
+        {"consume", "TOPIC", "Print a topic's records and exit at the end of the log", Target::brokers,
          consume,
-         {{"--follow", "",
-           "Wait for new records; without a start option or auto.offset.reset, print only those"},
-          {"--from-beginning", "", "With --follow, print the existing records first"},
-          {"--tail", "N", "Print the newest N records"},
-          {"--offset", "N", "Start at this offset in each partition"},
-          {"--since", "TIME", "Start at this time: 10min (ago), 2026-05-04, \"2026-05-04 10:30\""},
-          {"--until", "TIME", "Print only records at or before this time"},
-          {"--utc", "", "Read and print times in UTC instead of local time"},
-          {"--latest-per-key", "",
-           "Print only the latest committed record of each key, including tombstones"},
-          {"--group", "GROUP", "Join this consumer group and resume from its committed offsets"},
-          {"--max-messages", "N", "Exit after N records"},
-          {"--partition", "N", "Read only this partition", true},
-          {"--key", "TEXT", "Print only records with exactly this key, as stored or as decoded"},
-          {"--grep", "TEXT",
-           "Print only records whose decoded key, value or headers contain this text; ignore case unless it "
-           "has a capital letter"},
-          {"--where", "FILTER",
-           "Print only records that match a filter, e.g. '$.status == \"shipped\" && $.total > 10'"},
-          {"--key-format", "TYPE",
-           "Decode keys as auto, text, json, int8 to int64, float, double (suffix -le for "
-           "little-endian), uuid, hex, msgpack, cbor, gzip, zstd, avro:FILE, protobuf, protobuf:FILE, "
-           "protobuf:FILE#MESSAGE, an encoding such as latin1, or command"},
-          {"--value-format", "TYPE", "Decode values; takes the same types as --key-format"},
-          {"--decoder-command", "COMMAND",
-           "Decode values with this shell command, which answers each line of base64 with one line of text"},
-          {"--raw", "", "Do not decode keys and values with the schema registry or as coordinator records"},
-          {"--read-committed", "", "Print only committed records (default)"},
-          {"--read-uncommitted", "",
-           "Also print the records of aborted and open transactions, and mark them"},
-          {"--format", "FORMAT",
-           "Output format: %s value, %k key, %h headers, %t topic, %p partition, %o offset, "
-           "%T time in ms, %D time, %x transaction status (default: %s\\n)"},
-          {"--columns", "LIST",
-           "Print these columns as CSV or JSON: topic, partition, offset, timestamp, time, size, key, value, "
-           "headers, transaction, $.FIELD, key.FIELD, headers.NAME"},
-          {"--output", "text|json|csv", "Output format; json prints one object per line (default: text)"}},
+         with_selection_options(
+             {{"--follow", "",
+               "Wait for new records; without a start option or auto.offset.reset, print only those"},
+              {"--from-beginning", "", "With --follow, print the existing records first"},
+              {"--tail", "N", "Print the last N records that were written"},
+              {"--group", "GROUP", "Join this consumer group and resume from its committed offsets"},
+              {"--max-messages", "N", "Exit after N records"}},
+             {{"--raw", "",
+               "Do not decode keys and values with the schema registry or as coordinator records"},
+              {"--read-committed", "", "Print only committed records (default)"},
+              {"--read-uncommitted", "",
+               "Also print the records of aborted and open transactions, and mark them"},
+              {"--format", "FORMAT",
+               "Output format: %s value, %k key, %h headers, %t topic, %p partition, %o offset, "
+               "%T time in ms, %D time, %x transaction status (default: %s\\n)"},
+              {"--columns", "LIST",
+               "Print these columns as CSV or JSON: topic, partition, offset, timestamp, time, size, key, "
+               "value, "
+               "headers, transaction, $.FIELD, key.FIELD, headers.NAME"},
+              {"--output", "text|json|csv",
+               "Output format; json prints one object per line (default: text)"}}),
          "Each partition is printed in its own order, and the partitions are merged by timestamp.\n"
          "Those of __consumer_offsets and __transaction_state are printed as JSON, with their keys.\n"
          "In a filter, `$` is the value. "
-         "You can also use `key`, `headers.NAME`, `partition`, `offset` and `timestamp`.\n"
+         "You can also use `key`, `headers.NAME`, `partition`, `offset`, `timestamp` and `size`.\n"
          "  ripariumctl consume orders --tail 10 --follow --format '%p/%o %k: %s\\n'\n"
          "  ripariumctl consume orders --where 'key =~ /^customer-[0-9]+$/'\n"
          "  ripariumctl consume orders --where 'timestamp > now-1h' --columns 'time,key,$.total'\n"

@@ -15,7 +15,9 @@ namespace {
 /// Asks the selected cluster's registry. It connects at the first request, and again after a failure.
 class RegistrySession {
 public:
-    explicit RegistrySession(const Invocation& call) : call_(call) {}
+    explicit RegistrySession(const Invocation& call)
+        : cluster_([&call] { return select_cluster(call).value(); }) {}
+    explicit RegistrySession(ClusterSelection cluster) : cluster_([cluster] { return cluster; }) {}
 
     base::Result<api::SchemaResponse> get(api::GetSchema command) {
         auto response = session().request(std::move(command));
@@ -29,13 +31,12 @@ public:
 private:
     BlockingSession& session() {
         if (!session_) {
-            session_.emplace(select_cluster(call_).value(), BlockingSession::Rows::without,
-                             std::chrono::seconds(20));
+            session_.emplace(cluster_(), BlockingSession::Rows::without, std::chrono::seconds(20));
         }
         return *session_;
     }
 
-    const Invocation& call_;
+    std::function<ClusterSelection()> cluster_;
     std::optional<BlockingSession> session_;
 };
 
@@ -64,15 +65,24 @@ serde::ImportSubject topic_subject(RegistrySession& registry, const std::string&
                               subject, encoder.error().detail));
 }
 
+std::shared_ptr<client::SchemaResolver> resolver_of(std::shared_ptr<RegistrySession> registry,
+                                                    const std::string& topic) {
+    return std::make_shared<client::SchemaResolver>(
+        [registry, topic](const serde::SchemaId& id, serde::RecordPart part, const auto& done) {
+            done(registry->look_up(id, topic, part));
+        });
+}
+
 } // namespace
 
 std::shared_ptr<client::SchemaResolver> make_schema_resolver(const Invocation& call,
                                                              const std::string& topic) {
-    return std::make_shared<client::SchemaResolver>(
-        [registry = std::make_shared<RegistrySession>(call),
-         topic](const serde::SchemaId& id, serde::RecordPart part, const auto& done) {
-            done(registry->look_up(id, topic, part));
-        });
+    return resolver_of(std::make_shared<RegistrySession>(call), topic);
+}
+
+std::shared_ptr<client::SchemaResolver> make_schema_resolver(ClusterSelection cluster,
+                                                             const std::string& topic) {
+    return resolver_of(std::make_shared<RegistrySession>(std::move(cluster)), topic);
 }
 
 void read_subject_options(const Invocation& call, const std::string& part, serde::TemplatePart& into) {

@@ -2,7 +2,7 @@
 // Fetches the schemas that `consume` and `produce` use from the selected cluster's registry. One thread.
 
 #include "analysis/topic_sample.h"
-#include "app/ctl/command.h"
+#include "app/ctl/cluster_selection.h"
 #include "kafka/client/scan/schema_resolver.h"
 #include "serde/files/import_encoder.h"
 #include "serde/templates/record_template.h"
@@ -11,6 +11,8 @@ namespace ctl {
 
 /// The resolver connects at its first lookup, and each lookup blocks. `call` must outlive it.
 std::shared_ptr<client::SchemaResolver> make_schema_resolver(const Invocation& call,
+                                                             const std::string& topic);
+std::shared_ptr<client::SchemaResolver> make_schema_resolver(ClusterSelection cluster,
                                                              const std::string& topic);
 
 /// Reads --PART-subject, --PART-version and --PART-message, where `part` is "key" or "value".

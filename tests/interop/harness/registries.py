@@ -30,6 +30,7 @@ OPTIONAL_WHEELS = {
     'aiokafka': 'aiokafka==0.15.0',
     'formatters': 'clang-format==19.1.7 ruff==0.17.9',
     'clang-tidy': 'clang-tidy==23.1.8',
+    'duckdb': 'duckdb==2.0.1',
     'mypy': 'mypy==2.5.0',
     'sam': 'aws-sam-cli==1.170.0',
 }

@@ -13,11 +13,13 @@ namespace ctl {
 namespace {
 
 bool starts_decoder_command(const Invocation& call) {
+    static constexpr std::string_view formats[] = {"--key-format", "--value-format", "--other-key-format",
+                                                   "--other-value-format"};
     const auto names_command = [&](std::string_view option) {
         const std::string spec = call.value(option).value_or("");
         return serde::find_format(spec.substr(0, spec.find(':'))) == serde::Format::command;
     };
-    return call.has("--decoder-command") || names_command("--key-format") || names_command("--value-format");
+    return call.has("--decoder-command") || std::ranges::any_of(formats, names_command);
 }
 
 } // namespace
@@ -43,6 +45,8 @@ base::Result<scenarios::ParsedCommand> parse_step_command(const std::vector<std:
     }
 
     const Invocation& call = parsed.call;
+    if (call.has("--other-cluster"))
+        return invalid("a step acts only on the scenario's cluster. Remove --other-cluster.");
     if (starts_decoder_command(call)) return invalid("a decoder command needs approval. Use a shell step.");
 
     scenarios::ParsedCommand command;
