@@ -569,30 +569,6 @@
     </message>
 </context>
 <context>
-    <name>ui::AnalysisReport</name>
-    <message numerus="yes">
-        <source>%1 to %2 record(s)</source>
-        <translation>
-            <numerusform>%1 to %2 record</numerusform>
-            <numerusform>%1 to %2 records</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>There are too many keys to count exactly. This one may have up to %1 more record(s).</source>
-        <translation>
-            <numerusform>There are too many keys to count exactly. This one may have up to %1 more record.</numerusform>
-            <numerusform>There are too many keys to count exactly. This one may have up to %1 more records.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>None has more than %1 record(s).</source>
-        <translation>
-            <numerusform>None has more than %1 record.</numerusform>
-            <numerusform>None has more than %1 records.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ui::ApplicationInspector</name>
     <message numerus="yes">
         <source>Bootstrapped %1 time(s) in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</source>
@@ -851,6 +827,23 @@
     </message>
 </context>
 <context>
+    <name>ui::ComparisonDialog</name>
+    <message numerus="yes">
+        <source>%1 value(s) in both.</source>
+        <translation>
+            <numerusform>%1 value in both.</numerusform>
+            <numerusform>%1 values in both.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %2 record(s)</source>
+        <translation>
+            <numerusform>%1: %2 record</numerusform>
+            <numerusform>%1: %2 records</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::ConfigEditor</name>
     <message numerus="yes">
         <source>The topic has %1 replica(s), so writes with acks=all would be rejected.</source>
@@ -1099,6 +1092,16 @@
         <translation>
             <numerusform>%1 record was sent before</numerusform>
             <numerusform>%1 records were sent before</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::FieldsModel</name>
+    <message numerus="yes">
+        <source>%1 time(s)</source>
+        <translation>
+            <numerusform>%1 time</numerusform>
+            <numerusform>%1 times</numerusform>
         </translation>
     </message>
 </context>
@@ -1481,6 +1484,44 @@
         <translation>
             <numerusform>%n notice</numerusform>
             <numerusform>%n notices</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ProfileText</name>
+    <message numerus="yes">
+        <source>%1 value(s)</source>
+        <translation>
+            <numerusform>%1 value</numerusform>
+            <numerusform>%1 values</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 value(s) in several records</source>
+        <translation>
+            <numerusform>%1 value in several records</numerusform>
+            <numerusform>%1 values in several records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>of %1 record(s) match</source>
+        <translation>
+            <numerusform>of %1 record matches</numerusform>
+            <numerusform>of %1 records match</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>record(s)</source>
+        <translation>
+            <numerusform>record</numerusform>
+            <numerusform>records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>about %1 record(s) (%2)</source>
+        <translation>
+            <numerusform>about %1 record (%2)</numerusform>
+            <numerusform>about %1 records (%2)</numerusform>
         </translation>
     </message>
 </context>
@@ -1889,6 +1930,23 @@
         <translation>
             <numerusform>The minimum record size is %1 byte.</numerusform>
             <numerusform>The minimum record size is %1 bytes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::SummaryView</name>
+    <message numerus="yes">
+        <source>%1 leaves out %2 value(s) without a number.</source>
+        <translation>
+            <numerusform>%1 leaves out %2 value without a number.</numerusform>
+            <numerusform>%1 leaves out %2 values without a number.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>These are the first %1 of %2 row(s). ripariumctl topic summarize prints all.</source>
+        <translation>
+            <numerusform>These are the first %1 of %2 row. ripariumctl topic summarize prints all.</numerusform>
+            <numerusform>These are the first %1 of %2 rows. ripariumctl topic summarize prints all.</numerusform>
         </translation>
     </message>
 </context>

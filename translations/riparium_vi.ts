@@ -967,10 +967,6 @@
         <translation>Thêm partition…</translation>
     </message>
     <message>
-        <source>Show topic analysis</source>
-        <translation>Xem phân tích topic</translation>
-    </message>
-    <message>
         <source>Clone topic…</source>
         <translation>Nhân bản topic…</translation>
     </message>
@@ -9594,242 +9590,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
-    <name>ui::AnalysisReport</name>
-    <message>
-        <source>Records</source>
-        <translation>Bản ghi</translation>
-    </message>
-    <message>
-        <source>Distinct keys</source>
-        <translation>Khóa khác nhau</translation>
-    </message>
-    <message>
-        <source>Null keys</source>
-        <translation>Khóa null</translation>
-    </message>
-    <message>
-        <source>Null values</source>
-        <translation>Giá trị null</translation>
-    </message>
-    <message>
-        <source>Partition skew</source>
-        <translation>Độ lệch partition</translation>
-    </message>
-    <message>
-        <source>Value size</source>
-        <translation>Kích thước giá trị</translation>
-    </message>
-    <message>
-        <source>Key size</source>
-        <translation>Kích thước khóa</translation>
-    </message>
-    <message>
-        <source>Hottest keys</source>
-        <translation>Khóa nóng nhất</translation>
-    </message>
-    <message>
-        <source>Key</source>
-        <translation>Khóa</translation>
-    </message>
-    <message>
-        <source>Share</source>
-        <translation>Tỷ lệ</translation>
-    </message>
-    <message>
-        <source>estimate</source>
-        <translation>ước tính</translation>
-    </message>
-    <message>
-        <source>There are too many keys to count exactly. The estimate is usually within 1 %.</source>
-        <translation>Có quá nhiều khóa để đếm chính xác. Ước tính thường lệch dưới 1 %.</translation>
-    </message>
-    <message>
-        <source>In a compacted topic, a null value is a tombstone</source>
-        <translation>Trong topic được compact, giá trị null là tombstone</translation>
-    </message>
-    <message>
-        <source>partition %1</source>
-        <translation>partition %1</translation>
-    </message>
-    <message>
-        <source>The records of the largest partition, divided by the mean. 1 is an even spread</source>
-        <translation>Số bản ghi của partition lớn nhất chia cho số trung bình. 1 là phân bố đều</translation>
-    </message>
-    <message>
-        <source>the largest %1 of %2</source>
-        <translation>%1 lớn nhất trong %2</translation>
-    </message>
-    <message>
-        <source>min</source>
-        <translation>phút</translation>
-    </message>
-    <message>
-        <source>max</source>
-        <translation>max</translation>
-    </message>
-    <message>
-        <source>all are null</source>
-        <translation>tất cả đều null</translation>
-    </message>
-    <message>
-        <source>bytes</source>
-        <translation>byte</translation>
-    </message>
-    <message>
-        <source>bytes, within 0.2 %</source>
-        <translation>byte, lệch dưới 0,2 %</translation>
-    </message>
-    <message>
-        <source>(empty)</source>
-        <translation>(rỗng)</translation>
-    </message>
-    <message>
-        <source>In several partitions.</source>
-        <translation>Trong nhiều partition.</translation>
-    </message>
-    <message>
-        <source>In partition %1.</source>
-        <translation>Trong partition %1.</translation>
-    </message>
-    <message>
-        <source>Double-click to see its records.</source>
-        <translation>Nhấp đúp để xem các bản ghi của khóa.</translation>
-    </message>
-    <message>
-        <source>This is the start of a key of %1.</source>
-        <translation>Đây là phần đầu của một khóa dài %1.</translation>
-    </message>
-    <message>
-        <source>No record has a key</source>
-        <translation>Không bản ghi nào có khóa</translation>
-    </message>
-    <message>
-        <source>No key stands out</source>
-        <translation>Không khóa nào nổi bật</translation>
-    </message>
-    <message>
-        <source>% of records</source>
-        <translation>% số bản ghi</translation>
-    </message>
-    <message>
-        <source>keys</source>
-        <translation>khóa</translation>
-    </message>
-    <message>
-        <source>values</source>
-        <translation>giá trị</translation>
-    </message>
-    <message>
-        <source>By partition</source>
-        <translation>Theo partition</translation>
-    </message>
-    <message>
-        <source>Nulls</source>
-        <translation>Null</translation>
-    </message>
-    <message>
-        <source>(%1 of data)</source>
-        <translation>(%1 dữ liệu)</translation>
-    </message>
-    <message>
-        <source>The size of one copy of the keys and values, before compression. The size on disk also counts every replica, the headers and the batch overhead.</source>
-        <translation>Kích thước của khóa và giá trị, tính một lần, trước khi nén. Kích thước trên đĩa còn tính mọi replica, header và phần phụ của batch.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 to %2 record(s)</source>
-        <translation>
-            <numerusform>%1 đến %2 bản ghi</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>There are too many keys to count exactly. This one may have up to %1 more record(s).</source>
-        <translation>
-            <numerusform>Có quá nhiều khóa để đếm chính xác. Khóa này có thể có thêm tối đa %1 bản ghi.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>None has more than %1 record(s).</source>
-        <translation>
-            <numerusform>Không khóa nào có hơn %1 bản ghi.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::AnalysisTab</name>
-    <message>
-        <source>Analysis progress</source>
-        <translation>Tiến độ phân tích</translation>
-    </message>
-    <message>
-        <source>The figures cover only the records that were read, so the partitions cannot be compared.</source>
-        <translation>Số liệu chỉ tính các bản ghi đã đọc, nên không thể so sánh các partition.</translation>
-    </message>
-    <message>
-        <source>The analysis was cancelled.</source>
-        <translation>Việc phân tích đã bị hủy.</translation>
-    </message>
-    <message>
-        <source>As of %1</source>
-        <translation>Tính đến %1</translation>
-    </message>
-    <message>
-        <source>%1 of the topic read</source>
-        <translation>đã đọc %1 của topic</translation>
-    </message>
-    <message>
-        <source>aborted records, which are not counted: %1</source>
-        <translation>bản ghi bị hủy bỏ, không được tính: %1</translation>
-    </message>
-    <message>
-        <source>records past the last stable offset, which are counted: %1</source>
-        <translation>bản ghi sau last stable offset, có được tính: %1</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Hủy</translation>
-    </message>
-    <message>
-        <source>Analyze again</source>
-        <translation>Phân tích lại</translation>
-    </message>
-    <message>
-        <source>Analyze</source>
-        <translation>Phân tích</translation>
-    </message>
-    <message>
-        <source>No records to analyze</source>
-        <translation>Không có bản ghi để phân tích</translation>
-    </message>
-    <message>
-        <source>Reading the topic…</source>
-        <translation>Đang đọc topic…</translation>
-    </message>
-    <message>
-        <source>Records so far: %1</source>
-        <translation>Số bản ghi đã đọc: %1</translation>
-    </message>
-    <message>
-        <source>The topic could not be read</source>
-        <translation>Không đọc được topic</translation>
-    </message>
-    <message>
-        <source>The topic had none at %1.</source>
-        <translation>Topic không có bản ghi nào lúc %1.</translation>
-    </message>
-    <message>
-        <source>Counts the records, keys and nulls, and finds the size percentiles, the hottest keys and the skew across partitions. It reads every record once, and commits no offsets.</source>
-        <translation>Đếm bản ghi, khóa và giá trị null, tìm các phân vị kích thước, khóa nóng nhất và độ lệch giữa các partition. Mỗi bản ghi được đọc một lần, và không offset nào được commit.</translation>
-    </message>
-    <message>
-        <source>That includes the remote tier, which has %1.</source>
-        <translation>Bao gồm cả tầng từ xa, hiện có %1.</translation>
-    </message>
-    <message>
-        <source>Analyze this topic</source>
-        <translation>Phân tích topic này</translation>
-    </message>
-</context>
-<context>
     <name>ui::ApplicationInspector</name>
     <message>
         <source>Produces with acks=%1, so records are lost if the leader fails. Set acks=all.</source>
@@ -12278,6 +12038,109 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Brokers, topics with their configuration, users, ACLs, quotas, schemas and connectors are compared. Records and passwords are not.</source>
         <translation>So sánh broker, topic cùng cấu hình, người dùng, ACL, quota, schema và connector. Không so sánh bản ghi và mật khẩu.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ComparisonDialog</name>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 của %2</translation>
+    </message>
+    <message>
+        <source>No open cluster has another topic</source>
+        <translation>Không cluster đang mở nào có topic khác</translation>
+    </message>
+    <message>
+        <source>Compare with the topic</source>
+        <translation>So sánh với topic</translation>
+    </message>
+    <message>
+        <source>Compare %1 with %2</source>
+        <translation>So sánh %1 với %2</translation>
+    </message>
+    <message>
+        <source>The values of %1.</source>
+        <translation>Các giá trị của %1.</translation>
+    </message>
+    <message>
+        <source>The values of %1, in the records that match %2.</source>
+        <translation>Các giá trị của %1, trong những bản ghi khớp với %2.</translation>
+    </message>
+    <message>
+        <source>Field in %1</source>
+        <translation>Trường trong %1</translation>
+    </message>
+    <message>
+        <source>Values</source>
+        <translation>Các giá trị</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>So sánh</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
+    </message>
+    <message>
+        <source>Read all</source>
+        <translation>Đọc tất cả</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Xuất…</translation>
+    </message>
+    <message>
+        <source>Reading…</source>
+        <translation>Đang đọc…</translation>
+    </message>
+    <message>
+        <source>%1 has %2, and a comparison must read them all.</source>
+        <translation>%1 có %2, và phép so sánh phải đọc tất cả.</translation>
+    </message>
+    <message>
+        <source>%1 was not read to its end.</source>
+        <translation>%1 chưa được đọc đến hết.</translation>
+    </message>
+    <message>
+        <source>No record of %1 has the field %2.</source>
+        <translation>Không bản ghi nào của %1 có trường %2.</translation>
+    </message>
+    <message>
+        <source>%1: %2 read</source>
+        <translation>%1: đã đọc %2</translation>
+    </message>
+    <message>
+        <source>Only in %1</source>
+        <translation>Chỉ có trong %1</translation>
+    </message>
+    <message>
+        <source>Repeated</source>
+        <translation>Bị lặp</translation>
+    </message>
+    <message>
+        <source>Records in %1</source>
+        <translation>Bản ghi trong %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 value(s) in both.</source>
+        <translation>
+            <numerusform>%1 giá trị có ở cả hai.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %2 record(s)</source>
+        <translation>
+            <numerusform>%1: %2 bản ghi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 without the field</source>
+        <translation>%1 thiếu trường này</translation>
+    </message>
+    <message>
+        <source>%1 undecodable</source>
+        <translation>%1 không giải mã được</translation>
     </message>
 </context>
 <context>
@@ -17121,6 +16984,81 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
+    <name>ui::FieldsModel</name>
+    <message>
+        <source>Show the top %1</source>
+        <translation>Hiện %1 giá trị thường gặp nhất</translation>
+    </message>
+    <message>
+        <source>Hide column</source>
+        <translation>Ẩn cột</translation>
+    </message>
+    <message>
+        <source>Show as column</source>
+        <translation>Hiện thành cột</translation>
+    </message>
+    <message>
+        <source>Group by</source>
+        <translation>Nhóm theo trường này</translation>
+    </message>
+    <message>
+        <source>Compare with a topic…</source>
+        <translation>So sánh với một topic…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 time(s)</source>
+        <translation>
+            <numerusform>%1 lần</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Click or press + to filter for it, or − to filter against it</source>
+        <translation>Nhấp hoặc nhấn + để lọc lấy giá trị này, hoặc − để loại nó ra</translation>
+    </message>
+    <message>
+        <source>Click to see these records, from the first one on</source>
+        <translation>Nhấp để xem các bản ghi này, từ bản ghi đầu tiên</translation>
+    </message>
+    <message>
+        <source>Remove from the summary</source>
+        <translation>Bỏ khỏi bảng tổng hợp</translation>
+    </message>
+    <message>
+        <source>Click to see its values. Its icon, or G, adds it to the summary</source>
+        <translation>Nhấp để xem các giá trị. Biểu tượng của nó, hoặc phím G, thêm nó vào bảng tổng hợp</translation>
+    </message>
+</context>
+<context>
+    <name>ui::FieldsPanel</name>
+    <message>
+        <source>Find a field</source>
+        <translation>Tìm trường</translation>
+    </message>
+    <message>
+        <source>Fields</source>
+        <translation>Các trường</translation>
+    </message>
+</context>
+<context>
+    <name>ui::FiguresTable</name>
+    <message>
+        <source>JSON lines (*.jsonl)</source>
+        <translation>JSON theo dòng (*.jsonl)</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Xuất</translation>
+    </message>
+    <message>
+        <source>Could not write %1: %2</source>
+        <translation>Không ghi được %1: %2</translation>
+    </message>
+    <message>
+        <source>Comma-separated values (*.csv)</source>
+        <translation>Giá trị phân cách bằng dấu phẩy (*.csv)</translation>
+    </message>
+</context>
+<context>
     <name>ui::FileApproval</name>
     <message>
         <source>Approve the file&apos;s actions</source>
@@ -17374,10 +17312,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Quá nhiều giá trị để hiển thị.</translation>
     </message>
     <message>
-        <source>unknown name. Quote text, or use $, key, headers, partition, offset or timestamp.</source>
-        <translation>tên không xác định. Hãy đặt văn bản trong dấu nháy, hoặc dùng $, key, headers, partition, offset hay timestamp.</translation>
-    </message>
-    <message>
         <source>the chosen format</source>
         <translation>định dạng đã chọn</translation>
     </message>
@@ -17414,10 +17348,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>số không hợp lệ; hãy đặt văn bản trong dấu nháy.</translation>
     </message>
     <message>
-        <source>a partition or an offset is a whole number, as in offset &gt;= 100.</source>
-        <translation>partition và offset là số nguyên, ví dụ offset &gt;= 100.</translation>
-    </message>
-    <message>
         <source>expected a time, such as &quot;2026-05-04 10:30&quot;, 2026-05-04T10:30Z or now-1h.</source>
         <translation>cần một thời điểm, ví dụ &quot;2026-05-04 10:30&quot;, 2026-05-04T10:30Z hoặc now-1h.</translation>
     </message>
@@ -17452,6 +17382,34 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>A transaction is open. Records from its start on are left out until it ends.</source>
         <translation>Có một giao dịch đang mở. Các bản ghi từ lúc nó bắt đầu bị bỏ qua cho đến khi nó kết thúc.</translation>
+    </message>
+    <message>
+        <source>Protobuf without a schema</source>
+        <translation>Protobuf không có schema</translation>
+    </message>
+    <message>
+        <source>Text in another encoding</source>
+        <translation>Văn bản theo bảng mã khác</translation>
+    </message>
+    <message>
+        <source>Decoder command</source>
+        <translation>Lệnh giải mã</translation>
+    </message>
+    <message>
+        <source>unknown name. Quote text, or use $, key, headers, partition, offset, timestamp or size.</source>
+        <translation>tên không xác định. Hãy đặt văn bản trong dấu nháy, hoặc dùng $, key, headers, partition, offset, timestamp hay size.</translation>
+    </message>
+    <message>
+        <source>a partition, an offset or a size is a whole number, as in offset &gt;= 100.</source>
+        <translation>partition, offset hay kích thước là số nguyên, ví dụ offset &gt;= 100.</translation>
+    </message>
+    <message>
+        <source>compare typeof() with the name of a type, such as &quot;string&quot;, &quot;number&quot; or &quot;missing&quot;.</source>
+        <translation>hãy so sánh typeof() với tên một kiểu, ví dụ &quot;string&quot;, &quot;number&quot; hoặc &quot;missing&quot;.</translation>
+    </message>
+    <message>
+        <source>Cannot decode: %1.</source>
+        <translation>Không giải mã được: %1.</translation>
     </message>
 </context>
 <context>
@@ -20428,6 +20386,29 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::MatchHistogram</name>
+    <message>
+        <source>Matches over time</source>
+        <translation>Kết quả khớp theo thời gian</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>Bản ghi</translation>
+    </message>
+    <message>
+        <source>Other</source>
+        <translation>Khác</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 đến %2</translation>
+    </message>
+    <message>
+        <source>Click or drag to narrow the time</source>
+        <translation>Nhấp hoặc kéo để thu hẹp khoảng thời gian</translation>
+    </message>
+</context>
+<context>
     <name>ui::Menus</name>
     <message>
         <source>&amp;Cluster</source>
@@ -22625,6 +22606,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Raw</source>
         <translation>Nguyên bản</translation>
     </message>
+    <message>
+        <source>Not decoded</source>
+        <translation>Chưa giải mã được</translation>
+    </message>
 </context>
 <context>
     <name>ui::PipelineDetail</name>
@@ -24672,6 +24657,151 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::ProfileText</name>
+    <message>
+        <source>%1 types since %2</source>
+        <translation>%1 kiểu từ %2</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>từ %1</translation>
+    </message>
+    <message>
+        <source>until %1</source>
+        <translation>đến %1</translation>
+    </message>
+    <message>
+        <source>%1 repeated</source>
+        <translation>%1 bị lặp</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 value(s)</source>
+        <translation>
+            <numerusform>%1 giá trị</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Second</source>
+        <translation>Giây</translation>
+    </message>
+    <message>
+        <source>Minute</source>
+        <translation>Phút</translation>
+    </message>
+    <message>
+        <source>Hour</source>
+        <translation>Giờ</translation>
+    </message>
+    <message>
+        <source>Day</source>
+        <translation>Ngày</translation>
+    </message>
+    <message>
+        <source>Week</source>
+        <translation>Tuần</translation>
+    </message>
+    <message>
+        <source>Month</source>
+        <translation>Tháng</translation>
+    </message>
+    <message>
+        <source>Distinct %1</source>
+        <translation>Số %1 khác nhau</translation>
+    </message>
+    <message>
+        <source>Sum of %1</source>
+        <translation>Tổng %1</translation>
+    </message>
+    <message>
+        <source>Minimum of %1</source>
+        <translation>%1 nhỏ nhất</translation>
+    </message>
+    <message>
+        <source>Mean of %1</source>
+        <translation>Trung bình %1</translation>
+    </message>
+    <message>
+        <source>Maximum of %1</source>
+        <translation>%1 lớn nhất</translation>
+    </message>
+    <message>
+        <source>%1 · in %2</source>
+        <translation>%1 · trong %2</translation>
+    </message>
+    <message>
+        <source>%1 or null</source>
+        <translation>%1 hoặc null</translation>
+    </message>
+    <message>
+        <source>First %1: %2</source>
+        <translation>%1 đầu tiên: %2</translation>
+    </message>
+    <message>
+        <source>First seen %1</source>
+        <translation>Xuất hiện lần đầu %1</translation>
+    </message>
+    <message>
+        <source>Last seen %1</source>
+        <translation>Xuất hiện lần cuối %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 value(s) in several records</source>
+        <translation>
+            <numerusform>%1 giá trị có trong nhiều bản ghi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>In %1 of the records</source>
+        <translation>Có trong %1 bản ghi</translation>
+    </message>
+    <message>
+        <source>From %1 to %2</source>
+        <translation>Từ %1 đến %2</translation>
+    </message>
+    <message>
+        <source>There are too many values to count exactly. Their number is within %1 %, each count is too low by at most %2, and repeats can be missed.</source>
+        <translation>Có quá nhiều giá trị nên không đếm chính xác được. Số giá trị sai lệch tối đa %1 %, mỗi số đếm thấp hơn thực tế tối đa %2, và có thể bỏ sót giá trị lặp.</translation>
+    </message>
+    <message>
+        <source>The percentiles are estimates, and within one percentile.</source>
+        <translation>Các bách phân vị là ước lượng, sai lệch tối đa một bách phân vị.</translation>
+    </message>
+    <message numerus="yes">
+        <source>of %1 record(s) match</source>
+        <translation>
+            <numerusform>trong %1 bản ghi khớp</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>record(s)</source>
+        <translation>
+            <numerusform>bản ghi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>so far, %1 read</source>
+        <translation>tạm tính, đã đọc %1</translation>
+    </message>
+    <message>
+        <source>incomplete: stopped at %1</source>
+        <translation>chưa đầy đủ: đã dừng ở %1</translation>
+    </message>
+    <message>
+        <source>a sample of %1</source>
+        <translation>mẫu từ %1</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 đến %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>about %1 record(s) (%2)</source>
+        <translation>
+            <numerusform>khoảng %1 bản ghi (%2)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::Purpose</name>
     <message>
         <source>sent %1</source>
@@ -25085,14 +25215,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>the last %1 are kept</source>
         <translation>giữ %1 bản ghi cuối</translation>
-    </message>
-    <message>
-        <source>matched %1</source>
-        <translation>khớp %1</translation>
-    </message>
-    <message>
-        <source>matched %1 so far: see the next page</source>
-        <translation>đã khớp %1: xem trang sau</translation>
     </message>
     <message>
         <source>as of %1</source>
@@ -25796,6 +25918,38 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Include aborted and open transactions, and mark them</source>
         <translation>Gồm cả giao dịch đã hủy và đang mở, và đánh dấu chúng</translation>
     </message>
+    <message>
+        <source>Encoding</source>
+        <translation>Bảng mã</translation>
+    </message>
+    <message>
+        <source>Use a name such as latin1, windows-1252, utf-16le or shift_jis.</source>
+        <translation>Hãy dùng tên như latin1, windows-1252, utf-16le hoặc shift_jis.</translation>
+    </message>
+    <message>
+        <source>Decode</source>
+        <translation>Giải mã</translation>
+    </message>
+    <message>
+        <source>The command runs with your permissions. It must answer each line of base64 with one line of JSON or text, and flush its output. All topics share one command.</source>
+        <translation>Lệnh chạy với quyền của bạn. Lệnh phải trả lời mỗi dòng base64 bằng một dòng JSON hoặc văn bản, rồi flush đầu ra. Mọi topic dùng chung một lệnh.</translation>
+    </message>
+    <message>
+        <source>Shell command</source>
+        <translation>Lệnh shell</translation>
+    </message>
+    <message>
+        <source>Enter a command.</source>
+        <translation>Hãy nhập một lệnh.</translation>
+    </message>
+    <message>
+        <source>Text in another encoding…</source>
+        <translation>Văn bản theo bảng mã khác…</translation>
+    </message>
+    <message>
+        <source>Decoder command…</source>
+        <translation>Lệnh giải mã…</translation>
+    </message>
 </context>
 <context>
     <name>ui::RecordsModel</name>
@@ -25988,6 +26142,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Show or hide the Produce panel</source>
         <translation>Hiện hoặc ẩn khung gửi</translation>
+    </message>
+    <message>
+        <source>The table starts at the first of these records.</source>
+        <translation>Bảng bắt đầu từ bản ghi đầu tiên trong số này.</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Quay lại</translation>
     </message>
 </context>
 <context>
@@ -27612,10 +27774,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Không có gì đang được đọc.</translation>
     </message>
     <message>
-        <source>Newest by time</source>
-        <translation>Mới nhất theo giờ</translation>
-    </message>
-    <message>
         <source>Oldest by time</source>
         <translation>Cũ nhất theo giờ</translation>
     </message>
@@ -27652,10 +27810,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Cũ nhất</translation>
     </message>
     <message>
-        <source>The last records of all partitions in log order, regardless of timestamps</source>
-        <translation>Các bản ghi cuối của mọi partition theo thứ tự log, bất kể dấu thời gian</translation>
-    </message>
-    <message>
         <source>The first records of all partitions in log order</source>
         <translation>Các bản ghi đầu của mọi partition theo thứ tự log</translation>
     </message>
@@ -27690,12 +27844,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Search key, value and headers</source>
         <translation>Tìm trong khóa, giá trị và header</translation>
-    </message>
-    <message>
-        <source>Searches the key, value and headers of each record. Press Enter to read (Ctrl+F).
-Fields: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, also key, headers.NAME, partition, offset; ~ means contains.</source>
-        <translation>Tìm trong khóa, giá trị và header của từng bản ghi. Nhấn Enter để đọc (Ctrl+F).
-Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có key, headers.NAME, partition, offset; ~ nghĩa là chứa.</translation>
     </message>
     <message>
         <source>Delete this filter</source>
@@ -27788,6 +27936,12 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     <message>
         <source>The end time is before the start time.</source>
         <translation>Thời điểm kết thúc sớm hơn thời điểm bắt đầu.</translation>
+    </message>
+    <message>
+        <source>Searches the key, value and headers of each record. Press Enter to read (Ctrl+F).
+Fields: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, also key, headers.NAME, partition, offset, size; ~ means contains.</source>
+        <translation>Tìm trong khóa, giá trị và header của từng bản ghi. Nhấn Enter để đọc (Ctrl+F).
+Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có key, headers.NAME, partition, offset, size; ~ nghĩa là chứa.</translation>
     </message>
 </context>
 <context>
@@ -30910,6 +31064,92 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
+    <name>ui::SummaryChips</name>
+    <message>
+        <source>Add</source>
+        <translation>Thêm</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>Bỏ %1</translation>
+    </message>
+    <message>
+        <source>Group by a field…</source>
+        <translation>Nhóm theo một trường…</translation>
+    </message>
+    <message>
+        <source>Group by time</source>
+        <translation>Nhóm theo thời gian</translation>
+    </message>
+    <message>
+        <source>Distinct count…</source>
+        <translation>Số giá trị khác nhau…</translation>
+    </message>
+    <message>
+        <source>Sum…</source>
+        <translation>Tổng…</translation>
+    </message>
+    <message>
+        <source>Minimum…</source>
+        <translation>Nhỏ nhất…</translation>
+    </message>
+    <message>
+        <source>Mean…</source>
+        <translation>Trung bình…</translation>
+    </message>
+    <message>
+        <source>Maximum…</source>
+        <translation>Lớn nhất…</translation>
+    </message>
+</context>
+<context>
+    <name>ui::SummaryView</name>
+    <message>
+        <source>Records</source>
+        <translation>Bản ghi</translation>
+    </message>
+    <message>
+        <source>No matching record has %1.</source>
+        <translation>Không bản ghi khớp nào có %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 leaves out %2 value(s) without a number.</source>
+        <translation>
+            <numerusform>%1 bỏ qua %2 giá trị không phải là số.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Some figures are rounded to 38 digits.</source>
+        <translation>Một số con số được làm tròn đến 38 chữ số.</translation>
+    </message>
+    <message>
+        <source>Find a field</source>
+        <translation>Tìm trường</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Tổng hợp</translation>
+    </message>
+    <message>
+        <source>There is no summary</source>
+        <translation>Không có bảng tổng hợp</translation>
+    </message>
+    <message>
+        <source>Reading…</source>
+        <translation>Đang đọc…</translation>
+    </message>
+    <message>
+        <source>No record matches</source>
+        <translation>Không bản ghi nào khớp</translation>
+    </message>
+    <message numerus="yes">
+        <source>These are the first %1 of %2 row(s). ripariumctl topic summarize prints all.</source>
+        <translation>
+            <numerusform>Đây là %1 dòng đầu tiên trong %2 dòng. ripariumctl topic summarize in ra tất cả.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::TabGroup</name>
     <message>
         <source>Open topics</source>
@@ -31234,21 +31474,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>A time such as 2026-11-21 10:42:18.930, 10:42, 2026-11-21T08:42Z, or milliseconds since 1970</source>
         <translation>Một thời điểm như 2026-11-21 10:42:18.930, 10:42, 2026-11-21T08:42Z, hoặc số mili giây từ năm 1970</translation>
-    </message>
-</context>
-<context>
-    <name>ui::TimeStrip</name>
-    <message>
-        <source>Records over time</source>
-        <translation>Bản ghi theo thời gian</translation>
-    </message>
-    <message>
-        <source>Records over time. An out-of-order record is counted with the one before it. Click or drag to read from a time</source>
-        <translation>Bản ghi theo thời gian. Bản ghi sai thứ tự được tính cùng bản ghi trước nó. Bấm hoặc kéo để đọc từ một thời điểm</translation>
-    </message>
-    <message>
-        <source>timestamps are out of order: bars are approximate</source>
-        <translation>dấu thời gian không theo thứ tự: các cột chỉ gần đúng</translation>
     </message>
 </context>
 <context>
@@ -31676,6 +31901,81 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
+    <name>ui::TopicOverview</name>
+    <message>
+        <source>Read all</source>
+        <translation>Đọc tất cả</translation>
+    </message>
+    <message>
+        <source>All times</source>
+        <translation>Mọi thời điểm</translation>
+    </message>
+    <message>
+        <source>Do not split</source>
+        <translation>Không tách</translation>
+    </message>
+    <message>
+        <source>Color the bars by the values of a field</source>
+        <translation>Tô màu các cột theo giá trị của một trường</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>Bản ghi</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Tổng hợp</translation>
+    </message>
+    <message>
+        <source>Count the matches by fields and time</source>
+        <translation>Đếm các bản ghi khớp theo trường và thời gian</translation>
+    </message>
+    <message>
+        <source>Reading…</source>
+        <translation>Đang đọc…</translation>
+    </message>
+    <message>
+        <source>The fields of the matching records appear here.</source>
+        <translation>Các trường của những bản ghi khớp sẽ hiện ở đây.</translation>
+    </message>
+    <message>
+        <source>The figures are incomplete. %1</source>
+        <translation>Các con số chưa đầy đủ. %1</translation>
+    </message>
+    <message>
+        <source>Counting…</source>
+        <translation>Đang đếm…</translation>
+    </message>
+    <message>
+        <source>%1 undecodable</source>
+        <translation>%1 không giải mã được</translation>
+    </message>
+    <message>
+        <source>Read %1</source>
+        <translation>Đọc %1</translation>
+    </message>
+    <message>
+        <source>Split by…</source>
+        <translation>Tách theo…</translation>
+    </message>
+    <message>
+        <source>By %1</source>
+        <translation>Theo %1</translation>
+    </message>
+    <message>
+        <source>Hide fields</source>
+        <translation>Ẩn các trường</translation>
+    </message>
+    <message>
+        <source>Show fields</source>
+        <translation>Hiện các trường</translation>
+    </message>
+    <message>
+        <source>Some fields are left out. Their number is limited to %1, and their paths to %2 B.</source>
+        <translation>Một số trường bị bỏ qua. Số trường tối đa là %1, và mỗi đường dẫn dài tối đa %2 B.</translation>
+    </message>
+</context>
+<context>
     <name>ui::TopicPane</name>
     <message>
         <source>Show all topics</source>
@@ -31792,6 +32092,13 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
+    <name>ui::TopicViewSettings</name>
+    <message>
+        <source>A decoder command runs only after you choose it for this topic.</source>
+        <translation>Lệnh giải mã chỉ chạy sau khi bạn chọn nó cho topic này.</translation>
+    </message>
+</context>
+<context>
     <name>ui::TopicViews</name>
     <message>
         <source>Records</source>
@@ -31812,10 +32119,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Storage</source>
         <translation>Lưu trữ</translation>
-    </message>
-    <message>
-        <source>Analysis</source>
-        <translation>Phân tích</translation>
     </message>
     <message>
         <source>Metrics</source>

@@ -418,12 +418,10 @@ std::vector<Scene> topicScenes() {
         {"topics-empty", [](Fixture& f) { empty(f).go(u"topics"_s); }},
         {"topics-stopped", [](Fixture& f) { stopped(f).go(u"topics"_s); }},
         {"topic-records", [](Fixture& f) { busyCluster(f).go(u"topic"_s, {u"orders"_s, u"records"_s}); }},
-        {"topic-analysis-empty",
-         [](Fixture& f) { busyCluster(f).go(u"topic"_s, {u"orders"_s, u"analysis"_s}); }},
-        {"topic-analysis",
+        {"topic-summary",
          [](Fixture& f) {
-             busyCluster(f).go(u"topic"_s, {u"orders"_s, u"analysis"_s});
-             f.find<QPushButton>("analyze")->click();
+             busyCluster(f).go(u"topic"_s, {u"orders"_s, u"records"_s});
+             f.find<QPushButton>("showSummary")->click();
          }},
         {"topic-avro", [](Fixture& f) { avroTopic(f); }},
         {"topic-avro-mismatch",

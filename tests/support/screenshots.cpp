@@ -13,11 +13,13 @@
 #include "ui/core/style/theme.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/standard_panes.h"
+#include "ui/topics/records/fields/topic_overview.h"
 
 #include <QAbstractButton>
 #include <QApplication>
 #include <QDir>
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QSettings>
 #include <QTableView>
 #include <QTemporaryDir>
@@ -77,6 +79,13 @@ public:
         cluster_.go(u"topic"_s, {u"orders"_s, u"records"_s});
         selectFirstRow();
         save(u"records.png"_s);
+
+        auto* overview = window_.findChild<ui::TopicOverview*>();
+        overview->setState({"partition", {.by = {"partition", "minute"}}});
+        window_.findChild<QPushButton*>(u"showSummary"_s)->click();
+        produceFor(2);
+        save(u"fields.png"_s);
+        overview->setState({});
 
         cluster_.go(u"topic"_s, {u"payments"_s, u"beside"_s});
         cluster_.go(u"topic"_s, {u"orders"_s, u"produce"_s});

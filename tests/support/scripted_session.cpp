@@ -1,6 +1,5 @@
 #include "support/scripted_session.h"
 
-#include "analysis/topic_analyzer.h"
 #include "api/commands/layout_commands.h"
 #include "api/commands/monitoring_commands.h"
 #include "api/commands/schema_conversions.h"
@@ -9,6 +8,7 @@
 #include "api/rows/schema_registry_row.h"
 #include "serde/filter.h"
 #include "serde/templates/built_in_templates.h"
+#include "support/profiles.h"
 
 #include <algorithm>
 #include <cmath>
@@ -23,22 +23,6 @@ std::vector<base::Byte> bytes_of(const std::string& text) {
     out.reserve(text.size());
     for (const char c : text) out.push_back(static_cast<base::Byte>(c));
     return out;
-}
-
-/// Analyzes up to 20,000 records, of which one customer has far more than the others.
-api::AnalysisResponse sample_analysis(const api::TopicRow& topic) {
-    api::TopicAnalyzer analyzer;
-    const std::string text(2000, 'x');
-
-    for (std::int64_t i = 0; i < std::min<std::int64_t>(topic.records, 20'000); ++i) {
-        const std::int64_t customer = 1000 / (1 + i * 7919 % 1000) + i % 3 * (i % 50);
-        const base::Bytes value = base::as_bytes(text).first(i % 97 == 0 ? 900 : 120 + i % 200);
-        analyzer.add(static_cast<std::int32_t>(customer % topic.partitions),
-                     base::as_bytes("customer-" + std::to_string(customer)),
-                     i % 41 == 0 ? std::nullopt : std::optional(value));
-    }
-
-    return {.statistics = analyzer.statistics(), .finished = true};
 }
 
 std::vector<api::Header> sample_dead_letter_headers(std::int64_t offset) {
@@ -188,11 +172,8 @@ void ScriptedSession::run(api::RequestId request_id, const api::Command& command
                 many->records[0].partition.value_or(0), row.records - count, 412, count, count, {}});
         feed_.put(row);
         return;
-    } else if (const auto* when = command.get_if<api::CountByTime>()) {
-        feed_.respond(request_id, sample_time_histogram(*when));
-        return;
-    } else if (const auto* analyze = command.get_if<api::AnalyzeTopic>()) {
-        return feed_.respond(request_id, sample_analysis(topics_[analyze->topic]));
+    } else if (const auto* wanted = command.get_if<api::ProfileTopic>()) {
+        return feed_.respond(request_id, profile_of(*wanted));
     } else if (const auto* scan_request = command.get_if<api::ScanRecords>()) {
         scan(request_id, *scan_request);
         return;
@@ -527,19 +508,27 @@ api::Record ScriptedSession::record_at(std::int32_t partition, std::int64_t offs
 }
 
 /// Simulates an afternoon of traffic with a quiet period.
-api::TimesResponse ScriptedSession::sample_time_histogram(const api::CountByTime& query) const {
-    api::TimesResponse times;
-    const auto topic = topics_.find(query.topic);
-    if (topic == topics_.end() || topic->second.records == 0) return times;
-
-    times.to_ms = now_ms();
-    times.from_ms = times.to_ms - 6 * 3'600'000;
-    for (int part = 0; part < query.parts; ++part) {
-        const double wave = 1.2 + std::sin(part / 7.0) + 0.3 * std::sin(part / 1.3);
-        times.counts.push_back(part > 20 && part < 25 ? 0 : static_cast<std::int64_t>(wave * 1000));
+/// Profiles the last records of each partition, and calls the others unsampled.
+api::ProfileResponse ScriptedSession::profile_of(const api::ProfileTopic& command) const {
+    const auto topic = topics_.find(command.selection.topic);
+    if (topic == topics_.end()) {
+        return {
+            .scan = {.finished = true, .failure = api::Failed{kafka::ErrorCode::unknown_topic_or_partition}}};
     }
 
-    return times;
+    const std::int64_t each = topic->second.records / topic->second.partitions;
+    const std::int64_t first = std::max<std::int64_t>(0, each - 3000 / topic->second.partitions);
+    std::vector<api::Record> records;
+    for (std::int32_t p = 0; p < topic->second.partitions; ++p) {
+        for (std::int64_t offset = first; offset < each; ++offset) {
+            records.push_back(record_at(p, offset, each));
+        }
+    }
+
+    api::ProfileResponse response = profile_response(command, records);
+    response.coverage = {topic->second.records, topic->second.records * 412,
+                         first * topic->second.partitions};
+    return response;
 }
 
 void ScriptedSession::scan(api::RequestId request_id, const api::ScanRecords& scan) {

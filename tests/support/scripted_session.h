@@ -5,8 +5,8 @@
 #include "api/commands/config_commands.h"
 #include "api/commands/fault_commands.h"
 #include "api/commands/lifecycle_commands.h"
+#include "api/commands/profile_commands.h"
 #include "api/commands/quota_commands.h"
-#include "api/commands/record_commands.h"
 #include "api/commands/security_commands.h"
 #include "api/commands/traffic_commands.h"
 #include "api/commands/transaction_commands.h"
@@ -160,7 +160,7 @@ private:
     api::CertificatesResponse certificates() const;
     api::ResponseBody watch(const api::Command& command);
     void publish_security_row();
-    api::TimesResponse sample_time_histogram(const api::CountByTime& query) const;
+    api::ProfileResponse profile_of(const api::ProfileTopic& command) const;
     void scan(api::RequestId request_id, const api::ScanRecords& scan);
     /// `end` is the partition's end offset, where timestamps reach the current time.
     api::Record record_at(std::int32_t partition, std::int64_t offset, std::int64_t end) const;

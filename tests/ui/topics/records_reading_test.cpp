@@ -8,7 +8,6 @@
 #include "ui/topics/records/record_detail.h"
 #include "ui/topics/records/records_tab.h"
 #include "ui/topics/records/result_line.h"
-#include "ui/topics/records/time_strip.h"
 
 #include <QAbstractItemModelTester>
 #include <QClipboard>
@@ -231,20 +230,6 @@ private slots:
         QCOMPARE(badge(0), u"ABORT"_s);
         QCOMPARE(badge(1), u"aborted"_s);
         QCOMPARE(reader.cell(0, RecordsModel::key), QString());
-    }
-    void a_click_on_the_time_histogram_reads_from_there() {
-        RecordsReadingFixture reader;
-        api::TimesResponse times{1'000'000, 2'000'000, {5, 0, 0, 7}};
-        reader.context.answer(reader.context.sent<api::CountByTime>().back().first, times);
-
-        auto* strip = reader.tab.findChild<ui::TimeStrip*>();
-        QTRY_VERIFY(strip->isVisible() && strip->width() > 500);
-
-        QTest::mouseClick(strip, Qt::LeftButton, {}, QPoint(strip->xOf(1'500'000), 5));
-        const api::ScanRecords submittedRequest = reader.lastScan();
-        const auto* from = std::get_if<api::FromTime>(&submittedRequest.start);
-        QVERIFY(from);
-        QCOMPARE_LT(std::abs(from->timestamp_ms - 1'500'000), 5000);
     }
     void newest_opens_at_the_newest_record_also_when_the_tab_is_shown_again() {
         rig::Context context;

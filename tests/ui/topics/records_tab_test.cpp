@@ -141,12 +141,12 @@ private slots:
 
     void changing_the_start_position_starts_a_scan_immediately() {
         RecordsTabFixture tab;
-        QCOMPARE(tab.lastScan().start, api::ScanStart(api::FromNewest{}));
+        QCOMPARE(tab.lastScan().start, api::ScanStart(api::FromNewest{api::RecordOrder::time}));
         chooseStart(*tab.start(), u"Oldest"_s);
         QCOMPARE(tab.scans().size(), std::size_t{2});
         QCOMPARE(tab.lastScan().start, api::ScanStart(api::FromOldest{}));
-        chooseStart(*tab.start(), u"Newest by time"_s);
-        QCOMPARE(tab.lastScan().start, api::ScanStart(api::FromNewest{api::RecordOrder::time}));
+        chooseStart(*tab.start(), u"Oldest by time"_s);
+        QCOMPARE(tab.lastScan().start, api::ScanStart(api::FromOldest{api::RecordOrder::time}));
     }
 
     void checking_a_partition_reads_it_immediately() {
@@ -240,9 +240,6 @@ private slots:
         QTest::mouseClick(rig::button(tab.tab, u"12 new records"_s), Qt::LeftButton);
         QCOMPARE(tab.scans().size(), std::size_t{2});
         VERIFY_EMPTY(tab.line()->notice());
-
-        // Newly appended records count as newest, regardless of their timestamps.
-        QCOMPARE(std::ranges::count(tab.lastScan().seen, api::RecordPosition{3, 40, 1'700'000'000'000}), 1);
     }
 
     void an_invalid_filter_never_shows_the_previous_result_as_its_own() {
@@ -322,14 +319,6 @@ private slots:
         QCOMPARE(tab.scans().size(), std::size_t{2});
     }
 
-    void seen_records_are_remembered_when_the_page_is_reopened() {
-        RecordsTabFixture tab;
-        ui::RecordsTab again(*tab.context.cluster, u"orders"_s);
-        again.read();
-        QCOMPARE(tab.scans().size(), std::size_t{2});
-        QCOMPARE(std::ranges::count(tab.lastScan().seen, api::RecordPosition{3, 40, 1'700'000'000'000}), 1);
-    }
-
     void paging_works_forward_and_back() {
         RecordsTabFixture tab;
         auto* next = tab.named<QPushButton>("Next page");
@@ -361,7 +350,7 @@ private slots:
 
     void a_key_search_matches_exact_bytes_in_every_partition() {
         RecordsTabFixture tab({rig::record(2, 7, std::string("\x00\xff", 2), "v")});
-        chooseStart(*tab.start(), u"Newest by time"_s);
+        chooseStart(*tab.start(), u"Oldest by time"_s);
         tab.finish({rig::record(2, 7, std::string("\x00\xff", 2), "v")});
 
         tab.table()->selectRow(0);

@@ -30,7 +30,7 @@ public:
     const api::Failed* failure() const;
     /// The errorText() of the failure, or an empty string.
     QString error() const;
-    /// False if more replies follow, as in a scan or an analysis.
+    /// False if more replies follow, as in a scan or a profile.
     bool isLast() const;
 
 protected:

@@ -24,8 +24,8 @@ public:
     explicit SessionBridge(std::unique_ptr<api::Session> session, QObject* parent = nullptr);
     ~SessionBridge() override;
 
-    /// Submits `request` and calls `onReply` on the UI thread, if `context` still exists. A scan or an
-    /// analysis has many replies, and the callback is released after the last one. `isConfirmed` says that
+    /// Submits `request` and calls `onReply` on the UI thread, if `context` still exists. A scan or a
+    /// profile has many replies, and the callback is released after the last one. `isConfirmed` says that
     /// the user has already confirmed the request's impact.
     template <class Request, ReplyCallback<Request> Callback>
     api::RequestId ask(Request request, QObject* context, Callback onReply, bool isConfirmed = false) {

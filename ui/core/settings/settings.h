@@ -53,6 +53,8 @@ inline const Setting<bool> recordsInUtc("records/utc");
 inline const Setting<QString> keyFormat("records/%1/keyFormat");
 inline const Setting<QString> valueFormat("records/%1/valueFormat");
 inline const Setting<QStringList> recordColumns("records/%1/columns");
+/// The user has added or removed a column, so none are suggested.
+inline const Setting<bool> hasOwnColumns("records/%1/ownColumns");
 inline const Setting<QStringList> recordExtras("records/%1/extras");
 inline const Setting<QStringList> savedFilters("records/%1/filters");
 

@@ -87,12 +87,11 @@ void addTopicPanes(PaneRegistry& registry) {
                                    TopicPanes::tr("Delete records…"),
                                    u"truncate, purge, log start offset"_s));
 
-    registry.add(resourceAction(ResourceType::topic, u"topic.records"_s, TopicPanes::tr("Browse records"),
-                                u"consume, read, messages, live tail, search, filter, export"_s,
-                                {u"records"_s}));
-    registry.add(resourceAction(
-        ResourceType::topic, u"topic.analysis"_s, TopicPanes::tr("Show topic analysis"),
-        u"analyze, statistics, hot keys, skew, size percentiles, nulls, tombstones"_s, {u"analysis"_s}));
+    registry.add(
+        resourceAction(ResourceType::topic, u"topic.records"_s, TopicPanes::tr("Browse records"),
+                       u"consume, read, messages, live tail, search, filter, export, fields, summary, "
+                       "group by, histogram, analyze, statistics, duplicates, hot keys, skew, compare"_s,
+                       {u"records"_s}));
     registry.add(resourceAction(ResourceType::topic, u"topic.configuration"_s,
                                 TopicPanes::tr("Edit topic configuration"),
                                 u"retention, compaction, alter configs"_s, {u"configuration"_s}));

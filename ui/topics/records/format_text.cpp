@@ -179,7 +179,7 @@ QString problemMessage(const serde::FilterProblem& problem) {
         break;
     case Why::unknown_word:
         what = FormatText::tr(
-            "unknown name. Quote text, or use $, key, headers, partition, offset or timestamp.");
+            "unknown name. Quote text, or use $, key, headers, partition, offset, timestamp or size.");
         break;
     case Why::bad_path:
         what = FormatText::tr("a path must continue with .name, [0] or [*].");
@@ -200,7 +200,7 @@ QString problemMessage(const serde::FilterProblem& problem) {
         what = FormatText::tr("invalid number; put text in quotes.");
         break;
     case Why::needs_integer:
-        what = FormatText::tr("a partition or an offset is a whole number, as in offset >= 100.");
+        what = FormatText::tr("a partition, an offset or a size is a whole number, as in offset >= 100.");
         break;
     case Why::needs_time:
         what = FormatText::tr("expected a time, such as \"2026-05-04 10:30\", 2026-05-04T10:30Z or now-1h.");
@@ -211,6 +211,10 @@ QString problemMessage(const serde::FilterProblem& problem) {
     case Why::bad_regex:
         what = FormatText::tr("expected a short regular expression such as /^R-[0-9]+$/, without lookaround "
                               "or backreferences.");
+        break;
+    case Why::needs_type:
+        what = FormatText::tr(
+            "compare typeof() with the name of a type, such as \"string\", \"number\" or \"missing\".");
         break;
     case Why::needs_field:
         what = FormatText::tr("a condition needs a field without quotes, such as $.status or key.");

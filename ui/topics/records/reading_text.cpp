@@ -87,11 +87,6 @@ QString readingStatusText(const RecordReader& reader, const RecordsModel& model,
                      .arg(format::number(response.matched));
         if (model.dropped() > 0)
             parts << ReadingText::tr("the last %1 are kept").arg(format::number(model.rowCount()));
-    } else if (reader.isFiltered()) {
-        const QString matched = response.next.empty()
-                                    ? ReadingText::tr("matched %1")
-                                    : ReadingText::tr("matched %1 so far: see the next page");
-        parts << matched.arg(format::number(response.matched));
     }
 
     if (!progress.isFollowing || reader.isFiltered()) parts << scannedCountText(response);

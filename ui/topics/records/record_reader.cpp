@@ -7,7 +7,6 @@
 #include "ui/core/style/format.h"
 #include "ui/topics/records/format_text.h"
 #include "ui/topics/records/records_model.h"
-#include "ui/topics/records/seen_ends.h"
 #include "ui/topics/records/topic_view_settings.h"
 
 #include <algorithm>
@@ -213,12 +212,12 @@ void RecordReader::startPage() {
     tailCursor_.reset();
 
     api::ScanRecords scan = request_;
-    scan.seen = SeenEnds::of(cluster_).of(topic_);
     if (!paging_.starts.empty()) {
         scan.after = paging_.starts.back();
         if (scan.latest_per_key) scan.before = paging_.firstEnds;
     }
     submit(std::move(scan));
+    emit pageStarted(hasOldRows_);
 
     if (tail_ == TailState::off || !isFiltered()) return;
 
@@ -318,7 +317,6 @@ void RecordReader::addRecords(const api::RecordsResponse& page) {
 void RecordReader::onFinished(const api::RecordsResponse& page) {
     scanId_.reset();
     if (page.failure) progress_.failure = errorText(*page.failure);
-    SeenEnds::of(cluster_).add(topic_, page.ends);
 
     const bool isTailing = tail_ != TailState::off;
     if (isTailing && !progress_.isFollowing && !page.ends.empty()) {

@@ -78,6 +78,8 @@ public:
 
 signals:
     void changed();
+    /// The same page is read again when its records may have changed.
+    void pageStarted(bool isSamePage);
     /// The model is about to be cleared, for other records or for the same page.
     void aboutToClear(bool isSamePage);
     void recordsAdded();

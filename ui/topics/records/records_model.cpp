@@ -253,6 +253,10 @@ void RecordsModel::setSentBack(std::function<bool(const api::Record&)> isSentBac
     clearTextCache();
 }
 
+void RecordsModel::setValueHidden(bool hidden) {
+    if (std::exchange(isValueHidden_, hidden) != hidden) clearTextCache();
+}
+
 void RecordsModel::showBatches(bool shown) {
     showBatches_ = shown;
     clearTextCache();
@@ -384,8 +388,11 @@ QVariant RecordsModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= rowCount()) return {};
 
     const api::Record& item = record(index.row());
-    const int column = index.column();
     const bool plain = item.control.empty();
+    const bool standsForValue =
+        isValueHidden_ && index.column() == columns &&
+        (!plain || !item.value || (role != Qt::DisplayRole && role != Qt::AccessibleTextRole));
+    const int column = standsForValue ? value : index.column();
     const bool null = plain && ((column == key && !item.key) || (column == value && !item.value));
 
     switch (role) {

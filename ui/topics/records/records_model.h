@@ -60,6 +60,8 @@ public:
     void setFields(const QStringList& paths);
     /// Marks the dead letters for which `isSentBack` holds. Call it again when its results change.
     void setSentBack(std::function<bool(const api::Record&)> isSentBack);
+    /// While the value is hidden, the first added column has its badge, and says that it is null.
+    void setValueHidden(bool hidden);
     void showBatches(bool shown);
     void setUtc(bool utc);
 
@@ -74,8 +76,6 @@ public:
     /// The number of records dropped since start().
     qint64 dropped() const { return dropped_; }
 
-    /// The earliest and latest timestamp since start(). Without records, first > second.
-    std::pair<qint64, qint64> times() const { return {earliest_, latest_}; }
     /// Whether any record is from another day, in which case all times show their date.
     bool needsDates() const;
 
@@ -130,7 +130,7 @@ private:
     RecordDecoder decoder_;
     std::function<bool(const api::Record&)> isSentBack_;
     std::vector<serde::RecordColumn> fields_;
-    bool showBatches_ = false, utc_ = false, hasDeadLetters_ = false;
+    bool showBatches_ = false, utc_ = false, hasDeadLetters_ = false, isValueHidden_ = false;
     mutable std::map<RecordIdentity, Texts> textCache_;
 };
 

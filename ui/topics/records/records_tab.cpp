@@ -1,9 +1,11 @@
 #include "ui/topics/records/records_tab.h"
 
+#include "profile/conditions.h"
 #include "ui/core/editors/open_editors.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/style/theme.h"
+#include "ui/topics/records/fields/topic_overview.h"
 #include "ui/topics/records/reading_text.h"
 #include "ui/topics/records/record_actions.h"
 #include "ui/topics/records/record_detail.h"
@@ -11,7 +13,6 @@
 #include "ui/topics/records/record_view_menu.h"
 #include "ui/topics/records/records_table.h"
 #include "ui/topics/records/result_line.h"
-#include "ui/topics/records/time_strip.h"
 
 #include <QShortcut>
 #include <QShowEvent>
@@ -37,6 +38,13 @@ void styleProduceButton(QPushButton& button, bool isPanelOpen, bool isNarrow) {
     button.setIcon(isNarrow ? style::icon(u"send"_s, iconColor) : QIcon());
 }
 
+/// A local time occurs twice when daylight saving time ends.
+QString unambiguousTime(qint64 timeMs, bool utc) {
+    const QString text = format::dateTime(timeMs, utc);
+    const auto parsed = serde::parse_written_time(text.toStdString(), {.utc = utc});
+    return parsed && parsed->ms == timeMs ? text : format::dateTime(timeMs, true) + u'Z';
+}
+
 } // namespace
 
 RecordsTab::RecordsTab(ClusterContext& cluster, QString topic, QWidget* parent)
@@ -45,6 +53,7 @@ RecordsTab::RecordsTab(ClusterContext& cluster, QString topic, QWidget* parent)
     connectControls();
     connectSelection();
     connectReader();
+    connectOverview();
     watchSubject(keySubject_, serde::RecordPart::key);
     watchSubject(valueSubject_, serde::RecordPart::value);
     addKeys();
@@ -56,7 +65,7 @@ RecordsTab::~RecordsTab() {
     // The children refer to members, which would otherwise be destroyed first.
     for (QObject* child : findChildren<QObject*>()) child->disconnect(this);
     delete actions_;
-    delete splitter_;
+    delete overview_;
     delete scanBar_;
 }
 
@@ -66,7 +75,6 @@ void RecordsTab::buildWidgets() {
         makePrimaryButton(tr("Produce"), "toggleProduce", this, [this] { showProducePanel(!isProducing_); });
     produce_->setAccessibleName(produce_->text());
     scanBar_->appendControl(produce_);
-    histogram_ = new TimeStrip(cluster_, topic_, this);
     problemBanner_ = withName(new Banner(this), "recordsProblem");
     noticeBanner_ = withName(new Banner(this), "recordsNotice");
 
@@ -91,11 +99,12 @@ void RecordsTab::buildWidgets() {
     panels_->setHandleWidth(splitter_->handleWidth());
     card->lower(); // A splitter reverses the order of its children, which screen readers follow.
 
+    overview_ = new TopicOverview(cluster_, viewSettings_, splitter_, this);
+
     QVBoxLayout* column = beginColumn(this, 4);
     column->setContentsMargins(0, 6, 0, 0);
-    for (QWidget* row : QWidgetList{scanBar_, histogram_, problemBanner_, noticeBanner_})
-        column->addWidget(row);
-    column->addWidget(splitter_, 1);
+    for (QWidget* row : QWidgetList{scanBar_, problemBanner_, noticeBanner_}) column->addWidget(row);
+    column->addWidget(overview_, 1);
     column->addWidget(statusLine_ = new ResultLine(this));
 
     // The arrangement follows the size, so it must not set the minimum size.
@@ -108,7 +117,7 @@ void RecordsTab::connectControls() {
     connect(scanBar_, &ScanBar::readRequested, this, &RecordsTab::read);
     connect(scanBar_, &ScanBar::liveRequested, this, &RecordsTab::tail);
     connect(scanBar_, &ScanBar::pauseRequested, &reader_, &RecordReader::pause);
-    connect(scanBar_, &ScanBar::stopRequested, &reader_, &RecordReader::stop);
+    connect(scanBar_, &ScanBar::stopRequested, this, &RecordsTab::stop);
     connect(scanBar_, &ScanBar::edited, this, &RecordsTab::refresh);
 
     connect(statusLine_, &ResultLine::readRequested, scanBar_, &ScanBar::requestScan);
@@ -120,11 +129,6 @@ void RecordsTab::connectControls() {
         table_->fillColumnMenu(*menu->addMenu(tr("Columns")));
         fillViewMenu(menu, &viewSettings_, window());
         popUp(menu, at);
-    });
-
-    connect(histogram_, &TimeStrip::timeSelected, this, [this](qint64 timeMs) {
-        scanBar_->startAtTime(timeMs);
-        read();
     });
 
     connect(splitter_, &QSplitter::splitterMoved, this, [this] {
@@ -196,6 +200,40 @@ void RecordsTab::connectReader() {
     connect(&sentTimer_, &QTimer::timeout, this, [this] { reportHiddenRecord(notFoundReason(reader_)); });
 }
 
+void RecordsTab::connectOverview() {
+    connect(&reader_, &RecordReader::pageStarted, this, [this](bool isSamePage) {
+        if (isSamePage) overview_->invalidateIfSmall();
+        overview_->select(reader_.request(), tailState() != TailState::off, scannedFilter_);
+    });
+    connect(&reader_, &RecordReader::topicRecreated, overview_, &TopicOverview::clear);
+    connect(&reader_, &RecordReader::aboutToClear, this, [this] {
+        if (!reader_.progress().rejection.isEmpty()) overview_->clear();
+    });
+    connect(overview_, &TopicOverview::changed, this, &RecordsTab::refresh);
+    connect(overview_, &TopicOverview::fieldsFound, scanBar_, &ScanBar::setFields);
+
+    const auto narrowed = [this](const QString& condition) {
+        return qt(profile::narrowed(scanBar_->filterText().toStdString(), condition.toStdString()));
+    };
+    connect(overview_, &TopicOverview::conditionChosen, this,
+            [=, this](const QString& it) { search(narrowed(it)); });
+    connect(overview_, &TopicOverview::recordsRequested, this,
+            [=, this](const QString& it) { showMatches(narrowed(it)); });
+    connect(overview_, &TopicOverview::searchRequested, this, &RecordsTab::showMatches);
+
+    const auto readTimes = [this](ScanInput::Start from, const QString& startTime, const QString& endTime) {
+        ScanInput input = scanBar_->input();
+        std::tie(input.start, input.startTime, input.endTime) = std::tie(from, startTime, endTime);
+        scanBar_->setInput(input);
+        read();
+    };
+    connect(overview_, &TopicOverview::timesChosen, this, [=, this](qint64 fromMs, qint64 untilMs) {
+        readTimes(ScanInput::fromTime, unambiguousTime(fromMs, isUtc()), unambiguousTime(untilMs, isUtc()));
+    });
+    connect(overview_, &TopicOverview::allTimesRequested, this,
+            [=] { readTimes(ScanInput::newest, {}, {}); });
+}
+
 void RecordsTab::watchSubject(SubjectWatch& watch, serde::RecordPart part) {
     connect(&watch, &SubjectWatch::changed, this, [this, &watch, part] {
         std::optional<RecordDecoder::Subject> subject;
@@ -222,8 +260,9 @@ void RecordsTab::addKeys() {
 
     add(u"Ctrl+E"_s, [this] { editSelected(); });
     add(u"Esc"_s, [this] {
-        const bool isReading = reader_.isScanning() || tailState() != TailState::off;
-        isReading ? reader_.stop() : closeDetail();
+        const bool isReading =
+            reader_.isScanning() || overview_->isReading() || tailState() != TailState::off;
+        isReading ? stop() : closeDetail();
     });
     add(u"Alt+PgDown"_s, [this] { reader_.nextPage(); });
     add(u"Alt+PgUp"_s, [this] { reader_.previousPage(); });
@@ -248,6 +287,7 @@ RecordsViewState RecordsTab::state() const {
                          .display = viewSettings_.display(),
                          .layout = table_->columnLayout(),
                          .paging = reader_.paging(),
+                         .overview = overview_->state(),
                          .selection = awaited_,
                          .tail = tailState(),
                          .isProducing = isProducing_,
@@ -269,6 +309,7 @@ void RecordsTab::restore(const RecordsViewState& saved) {
     }
 
     table_->setColumnLayout(saved.layout);
+    overview_->setState(saved.overview);
     scanBar_->setInput(saved.scan);
     scannedFilter_ = scanBar_->filterDescription();
     awaited_ = saved.selection;
@@ -292,12 +333,41 @@ void RecordsTab::start(TailState wantedTail) {
     if (wantedTail != TailState::off) scanBar_->prepareTail();
     scanBar_->parseFilter();
     scannedFilter_ = scanBar_->filterDescription();
+    overview_->invalidate();
 
     if (const QString problem = scanBar_->inputProblem(); !problem.isEmpty()) return reader_.reject(problem);
     reader_.read(scanBar_->command(), wantedTail);
 }
 
+void RecordsTab::stop() {
+    reader_.stop();
+    overview_->stop();
+}
+
+void RecordsTab::showTable() {
+    OverviewState overview = overview_->state();
+    overview.showsSummary = false;
+    overview_->setState(std::move(overview));
+}
+
+void RecordsTab::showMatches(const QString& filter) {
+    const RecordsViewState before = state();
+    ScanInput input = scanBar_->input();
+    input.filter = filter;
+    if (input.start == ScanInput::newest) input.start = ScanInput::oldest;
+
+    showTable();
+    scanBar_->setInput(input);
+    read();
+    noticeBanner_->showMessage(Banner::Kind::info, tr("The table starts at the first of these records."),
+                               tr("Back"), [this, before] {
+                                   noticeBanner_->hide();
+                                   restore(before);
+                               });
+}
+
 void RecordsTab::goTo(int partition, qint64 offset) {
+    showTable();
     scanBar_->setInput({.start = ScanInput::fromOffset,
                         .offset = format::id(offset),
                         .pageSize = scanBar_->input().pageSize,
@@ -372,7 +442,6 @@ void RecordsTab::onAboutToClear(bool isSamePage) {
     detail_->setSearch(reader_.request());
     table_->setSearch(reader_.request());
 
-    histogram_->requestCounts();
     for (SubjectWatch* watch : {&keySubject_, &valueSubject_})
         watch->subject().isEmpty() ? watch->setTopic(topic_) : watch->lookUp();
 }
@@ -421,6 +490,7 @@ void RecordsTab::sendSelectedBack() {
 }
 
 void RecordsTab::exportRecords() {
+    if (overview_->state().showsSummary) return overview_->exportSummary();
     if (model_.rowCount() == 0)
         return noticeBanner_->showMessage(Banner::Kind::info, tr("There are no records to export."));
 
@@ -449,8 +519,9 @@ void RecordsTab::refresh() {
         scanBar_->setPartitions(found->second.partitions);
 
     scanBar_->setReason(reader_.unavailableReason());
+    overview_->pause(tailState() == TailState::paused);
     if (tailState() == TailState::off)
-        scanBar_->setState(reader_.isScanning() ? reading : idle);
+        scanBar_->setState(reader_.isScanning() || overview_->isReading() ? reading : idle);
     else
         scanBar_->setState(tailState() == TailState::live ? live : paused);
 
@@ -458,8 +529,6 @@ void RecordsTab::refresh() {
     table_->setAutoScroll(isVisible() || tailState() != TailState::live);
 
     if (isVisible()) {
-        histogram_->setUtc(isUtc());
-        histogram_->showSpan(model_.times());
         refreshStatus();
         refreshPlaceholder();
         arrangePanels();
@@ -480,7 +549,8 @@ void RecordsTab::refreshStatus() {
     const bool showsProblem =
         hasRows || !progress.response.warnings.empty() || !progress.earlierProblems.isEmpty();
     problemBanner_->setProblem(showsProblem ? readingProblemText(reader_, model_) : QString());
-    statusLine_->setText(readingStatusText(reader_, model_, isEdited(), isUtc()));
+    const bool showsSummary = overview_->state().showsSummary;
+    statusLine_->setText(showsSummary ? QString() : readingStatusText(reader_, model_, isEdited(), isUtc()));
 
     const QString notice = isEdited() ? tr("Not read yet: press Enter") : outdatedText(reader_);
     if (const QString error = scanBar_->inputProblem(); !error.isEmpty() && unavailable.isEmpty())
@@ -496,8 +566,13 @@ void RecordsTab::refreshStatus() {
     else if (busy.isEmpty() && (progress.response.next.empty() || tailState() != TailState::off))
         noNext = tr("There are no more records.");
 
-    statusLine_->setPage(page, page == 1 ? tr("This is the first page.") : busy, noNext);
-    statusLine_->setExportDisabledReason(hasRows ? QString() : tr("There are no records to export."));
+    if (showsSummary)
+        statusLine_->setPage(1, {}, tr("There are no more records."));
+    else
+        statusLine_->setPage(page, page == 1 ? tr("This is the first page.") : busy, noNext);
+
+    const bool canExport = showsSummary ? overview_->hasSummaryRows() : hasRows;
+    statusLine_->setExportDisabledReason(canExport ? QString() : tr("There are no records to export."));
     enableUnless(produce_, readOnlyReason(cluster_), tr("Show or hide the Produce panel"));
 }
 
@@ -529,9 +604,7 @@ void RecordsTab::hideEvent(QHideEvent* event) {
 
 void RecordsTab::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    const int lines = height() / fontMetrics().lineSpacing();
     const bool isWide = width() >= fontMetrics().averageCharWidth() * 105;
-    histogram_->setHasRoom(isWide && lines > 34);
 
     const Qt::Orientation orientation = isWide ? Qt::Horizontal : Qt::Vertical;
     if (orientation != splitter_->orientation()) {
@@ -574,6 +647,13 @@ void RecordsTab::arrangePanels() {
     if (producePanel_) producePanel_->setVisible(showsProduce);
     panels_->setVisible(showsDetail || showsProduce);
 
+    using Neighbour = TopicOverview::Neighbour;
+    const bool isBelow = (showsDetail || showsProduce) && splitter_->orientation() == Qt::Vertical;
+    const Neighbour beside = showsProduce  ? Neighbour::producePanel
+                             : showsDetail ? Neighbour::detail
+                                           : Neighbour::none;
+    overview_->setNeighbour(isBelow ? Neighbour::below : beside);
+
     const bool isNarrow = width() < fontMetrics().averageCharWidth() * 70;
     styleProduceButton(*produce_, showsProduce, isNarrow);
 }
@@ -590,6 +670,7 @@ void RecordsTab::showProducePanel(bool shown) {
     if (!shown && producePanel_ && producePanel_->isAncestorOf(focusWidget())) table_->setFocus();
 
     isProducing_ = shown;
+    if (shown) showTable();
     arrangePanels();
     refresh();
     if (shown && producePanel_) producePanel_->setFocus();

@@ -1,7 +1,8 @@
 #pragma once
-// The records of a topic: a scan bar, a table, and the record detail or the Produce panel beside it, or below
-// it in a narrow tab. It connects these parts to a RecordReader. A notice appears whenever the table does not
-// match the scan bar. A hidden tab updates no widget, and reads only for a live tail. UI thread.
+// The records of a topic: a scan bar, a table within a TopicOverview, and the record detail or the Produce
+// panel beside the table, or below it in a narrow tab. It connects these parts to a RecordReader. A notice
+// appears whenever the table does not match the scan bar. A hidden tab updates no widget, and reads only for
+// a live tail. UI thread.
 
 #include "ui/core/schemas/subject_watch.h"
 #include "ui/topics/records/record_reader.h"
@@ -20,7 +21,7 @@ class RecordActions;
 class RecordDetail;
 class RecordsTable;
 class ResultLine;
-class TimeStrip;
+class TopicOverview;
 
 class RecordsTab : public QWidget {
     Q_OBJECT
@@ -93,10 +94,15 @@ private:
     void connectControls();
     void connectSelection();
     void connectReader();
+    void connectOverview();
     void watchSubject(SubjectWatch& watch, serde::RecordPart part);
     void addKeys();
 
     void start(TailState wantedTail);
+    void stop();
+    /// Shows the records that match this filter, from the first one on, with a way back.
+    void showMatches(const QString& filter);
+    void showTable();
     void onAboutToClear(bool isSamePage);
     void onPageFinished();
     void selectAwaited();
@@ -126,7 +132,7 @@ private:
 
     ScanBar* scanBar_ = nullptr;
     QPushButton* produce_ = nullptr;
-    TimeStrip* histogram_ = nullptr;
+    TopicOverview* overview_ = nullptr;
     ResultLine* statusLine_ = nullptr;
     Banner* problemBanner_ = nullptr;
     Banner* noticeBanner_ = nullptr;

@@ -146,6 +146,7 @@ void RecordsTable::applyVisibility() {
         setColumnHidden(column,
                         !layout_.visibility.value(records_.columnName(column), isShownByDefault(column)));
     }
+    records_.setValueHidden(isColumnHidden(RecordsModel::value));
     setStretchColumn(isColumnHidden(RecordsModel::value) ? RecordsModel::error : RecordsModel::value);
 }
 
@@ -158,6 +159,16 @@ bool RecordsTable::isShownByDefault(int column) const {
     const int fields = records_.columnCount() - RecordsModel::columns;
     const int taken = fields * fieldWidth + (records_.hasDeadLetters() ? deadLetterWidth : 0);
     const int room = width() / fontMetrics().horizontalAdvance(u'0') - taken;
+
+    if (settings_.replacesValue() && !records_.hasDeadLetters()) {
+        constexpr int ageAndKeyWidth = 24, timeWidth = 44, positionWidth = 60;
+        if (column == RecordsModel::value) return false;
+        if (column >= RecordsModel::columns + 2 && settings_.hasSuggestedColumns())
+            return room + (records_.columnCount() - 1 - column) * fieldWidth >= ageAndKeyWidth;
+        if (column == RecordsModel::age || column == RecordsModel::time)
+            return (room >= timeWidth) == (column == RecordsModel::time);
+        if (column == RecordsModel::partition || column == RecordsModel::offset) return room >= positionWidth;
+    }
 
     switch (column) {
     case RecordsModel::from:

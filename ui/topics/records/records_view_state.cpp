@@ -10,7 +10,7 @@
 namespace ui {
 namespace {
 
-constexpr std::array scanStartNames{"newest", "oldest", "newestByTime", "oldestByTime", "offset", "time"};
+constexpr std::array scanStartNames{"newestByTime", "oldest", "oldestByTime", "offset", "time"};
 constexpr std::array tailStateNames{"off", "live", "paused"};
 
 /// An unknown name gives the first enumerator.
@@ -157,6 +157,46 @@ ScanPaging scanPagingFromJson(const base::JsonObject& json) {
     return paging;
 }
 
+base::JsonObject overviewToJson(const OverviewState& overview) {
+    const profile::SummaryQuery& summary = overview.summary;
+    base::JsonArray measures;
+    for (const profile::Measure& measure : summary.measures) {
+        measures.push_back(
+            base::JsonObject{{"kind", base::name_of_enum(profile::Measure::kind_names, measure.kind)},
+                             {"field", measure.field}});
+    }
+
+    base::JsonObject json{{"splitBy", overview.splitBy},
+                          {"showsSummary", overview.showsSummary},
+                          {"by", base::JsonArray(summary.by.begin(), summary.by.end())},
+                          {"measures", measures}};
+    if (summary.order)
+        json["order"] = {{"column", summary.order->column}, {"descending", summary.order->is_descending}};
+    return json;
+}
+
+OverviewState overviewFromJson(const base::JsonObject& json) {
+    constexpr std::size_t maxColumns = 32;
+
+    OverviewState overview{.splitBy = base::text_at(json, "splitBy"),
+                           .showsSummary = base::flag_at(json, "showsSummary")};
+    profile::SummaryQuery& summary = overview.summary;
+    if (json.contains("by")) summary.by = base::texts_at(json, "by");
+    summary.by.resize(std::min(summary.by.size(), maxColumns));
+
+    for (const base::Json& entry : base::array_at(json, "measures")) {
+        const base::JsonObject* measure = entry.if_object();
+        if (!measure || summary.measures.size() == maxColumns) continue;
+        const auto kind = base::parse_enum<profile::Measure::Kind>(profile::Measure::kind_names,
+                                                                   base::text_at(*measure, "kind"));
+        if (kind) summary.measures.push_back({*kind, base::text_at(*measure, "field")});
+    }
+
+    if (const std::int64_t column = base::number_at(json, "order.column", -1); column >= 0)
+        summary.order = {static_cast<std::size_t>(column), base::flag_at(json, "order.descending")};
+    return overview;
+}
+
 } // namespace
 
 base::JsonObject toJson(const RecordsViewState& state) {
@@ -164,6 +204,7 @@ base::JsonObject toJson(const RecordsViewState& state) {
                           {"display", recordDisplayToJson(state.display)},
                           {"layout", columnLayoutToJson(state.layout)},
                           {"paging", scanPagingToJson(state.paging)},
+                          {"overview", overviewToJson(state.overview)},
                           {"tail", tailStateNames[static_cast<std::size_t>(state.tail)]},
                           {"producing", state.isProducing},
                           {"tablePercent", state.tablePercent},
@@ -179,10 +220,14 @@ RecordsViewState recordsViewStateFromJson(const base::JsonObject& json) {
                            .display = recordDisplayFromJson(base::object_at(json, "display")),
                            .layout = columnLayoutFromJson(base::object_at(json, "layout")),
                            .paging = scanPagingFromJson(base::object_at(json, "paging")),
+                           .overview = overviewFromJson(base::object_at(json, "overview")),
                            .tail = enumeratorNamed<TailState>(tailStateNames, base::text_at(json, "tail")),
                            .isProducing = base::flag_at(json, "producing")};
     state.tablePercent = clampedToInt(base::number_at(json, "tablePercent", state.tablePercent), 0, 99);
     state.detailTab = clampedToInt(base::number_at(json, "detailTab"), 0);
+
+    // The pages of this start were in log order, and their cursors have no time.
+    if (base::text_at(json, "scan.start") == "newest") state.paging = {.topicId = state.paging.topicId};
 
     if (const std::int64_t offset = base::number_at(json, "selection.offset", -1); offset >= 0)
         state.selection = {clampedToInt(base::number_at(json, "selection.partition"), 0), offset};

@@ -4,6 +4,7 @@
 #include "api/commands/record_commands.h"
 #include "base/json/members.h"
 #include "base/uuid.h"
+#include "profile/profile.h"
 
 #include <QMap>
 #include <QStringList>
@@ -13,7 +14,7 @@ namespace ui {
 
 /// The fields of the scan bar.
 struct ScanInput {
-    enum Start { newest, oldest, newestByTime, oldestByTime, fromOffset, fromTime };
+    enum Start { newest, oldest, oldestByTime, fromOffset, fromTime };
     static constexpr int defaultPageSize = 500, maxPageSize = 100'000;
 
     Start start = newest;
@@ -70,6 +71,14 @@ struct ScanPaging {
     bool operator==(const ScanPaging&) const = default;
 };
 
+/// What the user has chosen in the TopicOverview.
+struct OverviewState {
+    std::string splitBy; ///< The field that colors the histogram, if any.
+    profile::SummaryQuery summary{.by = {"hour"}};
+    bool showsSummary = false;
+    bool operator==(const OverviewState&) const = default;
+};
+
 enum class TailState { off, live, paused };
 
 struct RecordsViewState {
@@ -77,6 +86,7 @@ struct RecordsViewState {
     RecordDisplay display;
     RecordColumnLayout layout;
     ScanPaging paging;
+    OverviewState overview;
     std::optional<RecordAddress> selection;
     TailState tail = TailState::off;
     bool isProducing = false; ///< Whether the Produce panel is open.

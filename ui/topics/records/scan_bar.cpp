@@ -11,6 +11,7 @@
 #include "ui/core/widgets/layouts.h"
 #include "ui/core/widgets/menu_button.h"
 #include "ui/core/widgets/wrap_layout.h"
+#include "ui/topics/records/fields/field_completer.h"
 #include "ui/topics/records/format_text.h"
 
 #include <QAbstractItemView>
@@ -77,11 +78,9 @@ ScanBar::ScanBar(TopicViewSettings* reading, QWidget* parent) : QWidget(parent),
 
 void ScanBar::buildStart() {
     start_ = new QComboBox(this);
-    start_->addItems({tr("Newest"), tr("Oldest"), tr("Newest by time"), tr("Oldest by time"),
-                      tr("From offset"), tr("From time")});
-    const QStringList help{tr("The last records of all partitions in log order, regardless of timestamps"),
+    start_->addItems({tr("Newest"), tr("Oldest"), tr("Oldest by time"), tr("From offset"), tr("From time")});
+    const QStringList help{tr("The records with the latest timestamps in all partitions"),
                            tr("The first records of all partitions in log order"),
-                           tr("The records with the latest timestamps in all partitions"),
                            tr("The earliest timestamps of all partitions; reads every record to find them"),
                            tr("From this offset in each partition, in log order"),
                            tr("From this time, in log order. Records with earlier timestamps are skipped")};
@@ -174,7 +173,8 @@ void ScanBar::buildFilter() {
     filter_->setClearButtonEnabled(true);
     filter_->setToolTip(tr(
         "Searches the key, value and headers of each record. Press Enter to read (Ctrl+F).\nFields: $.status "
-        "== \"shipped\" && $.total > 10, also key, headers.NAME, partition, offset; ~ means contains."));
+        "== \"shipped\" && $.total > 10, also key, headers.NAME, partition, offset, size; ~ means "
+        "contains."));
     filter_->setMinimumWidth(fontMetrics().averageCharWidth() * 10);
 
     filtersMenu_ = new QMenu(filter_);
@@ -437,13 +437,10 @@ api::ScanRecords ScanBar::command() const {
 
     switch (start_->currentIndex()) {
     case ScanInput::newest:
-        scan.start = api::FromNewest{api::RecordOrder::written};
+        scan.start = api::FromNewest{api::RecordOrder::time};
         break;
     case ScanInput::oldest:
         scan.start = api::FromOldest{api::RecordOrder::written};
-        break;
-    case ScanInput::newestByTime:
-        scan.start = api::FromNewest{api::RecordOrder::time};
         break;
     case ScanInput::oldestByTime:
         scan.start = api::FromOldest{api::RecordOrder::time};
@@ -521,10 +518,9 @@ void ScanBar::showTimeZone() {
     endTimeLabel_->setText(utc ? tr("Until (UTC)") : tr("Until"));
 }
 
-void ScanBar::startAtTime(qint64 timeMs) {
-    start_->setCurrentIndex(ScanInput::fromTime);
-    time_->setTimeMs(timeMs);
-    debounceTimer_.stop();
+void ScanBar::setFields(std::shared_ptr<const profile::Result> fields) {
+    if (!completer_) completer_ = new FieldCompleter(*filter_);
+    completer_->setFields(std::move(fields));
 }
 
 void ScanBar::focusFilter() {

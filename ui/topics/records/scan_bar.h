@@ -24,6 +24,7 @@ class QSpinBox;
 
 namespace ui {
 
+class FieldCompleter;
 class TimeEdit;
 
 class ScanBar : public QWidget {
@@ -71,8 +72,8 @@ public:
     void setPartitions(int count);
     void choosePartitions(const std::set<std::int32_t>& partitions);
     const std::set<std::int32_t>& partitions() const { return selectedPartitions_; }
-    /// Starts at this timestamp, in log order.
-    void startAtTime(qint64 timeMs);
+    /// Offers the paths of these fields while a filter is typed.
+    void setFields(std::shared_ptr<const profile::Result> fields);
     /// The filter as it was typed.
     QString filterText() const;
     void setFilter(const QString& text);
@@ -127,6 +128,7 @@ private:
     QPushButton* partitionsButton_ = nullptr;
     QPushButton* keyChip_ = nullptr;
     QLineEdit* filter_ = nullptr;
+    FieldCompleter* completer_ = nullptr;
     QPushButton* read_ = nullptr;
     QPushButton* live_ = nullptr;
     QPushButton* stop_ = nullptr;

@@ -96,13 +96,31 @@ void TopicViewSettings::addColumn(const QString& path) {
     if (!isColumnPath(path) || columns_.contains(path) || columns_.size() >= maxFieldColumns) return;
     columns_ << path;
     settings::recordColumns.of(settingName_).setOrRemove(columns_);
+    settings::hasOwnColumns.of(settingName_).set(true);
     emit columnsChanged();
 }
 
 void TopicViewSettings::removeColumn(const QString& path) {
     if (columns_.removeAll(path) == 0) return;
     settings::recordColumns.of(settingName_).setOrRemove(columns_);
+    settings::hasOwnColumns.of(settingName_).set(true);
     emit columnsChanged();
+}
+
+void TopicViewSettings::suggestColumns(const QStringList& paths, bool areAllStructured) {
+    const bool takes = columns_.isEmpty() && !paths.isEmpty() && hasSuggestedColumns();
+    if (takes) columns_ = paths;
+    if (std::exchange(areAllStructured_, areAllStructured) != areAllStructured || takes)
+        emit columnsChanged();
+}
+
+bool TopicViewSettings::hasSuggestedColumns() const {
+    return !settings::hasOwnColumns.of(settingName_).get() &&
+           settings::recordColumns.of(settingName_).get().isEmpty();
+}
+
+bool TopicViewSettings::replacesValue() const {
+    return areAllStructured_ && !columns_.isEmpty() && columns_.first().startsWith(u'$');
 }
 
 void TopicViewSettings::setReadOptions(const ReadOptions& extras) {

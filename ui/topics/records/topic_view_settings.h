@@ -41,6 +41,12 @@ public:
     const QStringList& columns() const { return columns_; }
     void addColumn(const QString& path);
     void removeColumn(const QString& path);
+    /// Takes these columns if the view has none, and the user has never chosen any for the topic.
+    /// `areAllStructured` says that every value is an object, an array or null.
+    void suggestColumns(const QStringList& paths, bool areAllStructured);
+    bool hasSuggestedColumns() const;
+    /// Whether the columns can stand in for the whole value.
+    bool replacesValue() const;
 
     const ReadOptions& readOptions() const { return readOptions_; }
     void setReadOptions(const ReadOptions& extras);
@@ -65,7 +71,7 @@ private:
     RecordDecoder decoder_;
     QStringList columns_;
     ReadOptions readOptions_;
-    bool utc_ = false;
+    bool utc_ = false, areAllStructured_ = false;
 };
 
 } // namespace ui

@@ -4,7 +4,6 @@
 #include "ui/core/configuration/config_editor.h"
 #include "ui/core/panes/extension_points.h"
 #include "ui/core/panes/page_parts.h"
-#include "ui/topics/records/analysis/analysis_tab.h"
 #include "ui/topics/records/records_tab.h"
 #include "ui/topics/tiered_storage/storage_tab.h"
 #include "ui/topics/workspace/record_tools.h"
@@ -89,13 +88,6 @@ void TopicPane::createCurrentView() {
     case TopicViews::acls:
         contributedView(view);
         break;
-    case TopicViews::analysis:
-        auto* analysis = addView<AnalysisTab>(view, topic(), records().viewSettings());
-        connect(analysis, &AnalysisTab::keyActivated, this, [this](const std::vector<base::Byte>& key) {
-            records_->showKey(key);
-            views_->setCurrentIndex(TopicViews::records);
-        });
-        break;
     }
 
     // A layout shows a new widget only later, but the caller may need its buttons or the focus now.
@@ -156,6 +148,7 @@ void TopicPane::open(const QStringList& path) {
     views().setCurrentIndex(view);
     if (view == TopicViews::records && path.size() == 3)
         records().goTo(path[1].toInt(), path[2].toLongLong());
+    if (view == TopicViews::records && path.size() == 2) records().search(path[1]);
     if (view == TopicViews::partitions && path.size() == 2) contributedView(view)->open({path[1]});
     if (view == TopicViews::configuration && path.size() == 2) config().showKey(path[1]);
 

@@ -20,7 +20,8 @@ class TopicPane : public Page {
 public:
     TopicPane(ClusterContext& cluster, TopicTabState state, QWidget* parent = nullptr);
 
-    /// {view}, {"records", partition, offset}, {"partitions", partition} or {"configuration", key}.
+    /// {view}, {"records", partition, offset}, {"records", filter}, {"partitions", partition} or
+    /// {"configuration", key}.
     void open(const QStringList& path) override;
     bool find() override;
     void takeFocus() override;

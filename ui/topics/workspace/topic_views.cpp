@@ -27,8 +27,8 @@ int unhealthyPartitionsOf(const SessionBridge& bridge, const std::string& topic)
 } // namespace
 
 const QStringList& TopicViews::names() {
-    static const QStringList all{u"records"_s, u"partitions"_s, u"configuration"_s, u"consumers"_s,
-                                 u"storage"_s, u"analysis"_s,   u"acls"_s};
+    static const QStringList all{u"records"_s,   u"partitions"_s, u"configuration"_s,
+                                 u"consumers"_s, u"storage"_s,    u"acls"_s};
     return all;
 }
 
@@ -40,8 +40,8 @@ TopicViews::TopicViews(ClusterContext& cluster, QString topic, QWidget* parent)
     tabBar()->hide();
     setFocusPolicy(Qt::NoFocus);
 
-    for (const QString& title : {tr("Records"), tr("Partitions"), tr("Configuration"), tr("Consumers"),
-                                 tr("Storage"), tr("Analysis"), tr("ACLs")}) {
+    for (const QString& title :
+         {tr("Records"), tr("Partitions"), tr("Configuration"), tr("Consumers"), tr("Storage"), tr("ACLs")}) {
         auto* page = new QWidget(this);
         page->setObjectName(u"view."_s + names()[count()]);
         beginColumn(page);

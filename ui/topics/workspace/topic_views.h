@@ -14,7 +14,7 @@ namespace ui {
 class TopicViews : public QTabWidget {
     Q_OBJECT
 public:
-    enum View { records, partitions, configuration, consumers, storage, analysis, acls };
+    enum View { records, partitions, configuration, consumers, storage, acls };
     /// The names of the views in locations and in the workspace file, in the order of View.
     static const QStringList& names();
 

@@ -116,7 +116,6 @@ void addWorkspacePanes(PaneRegistry& registry) {
                  .title = WorkspacePanes::tr("Topic"),
                  .help = "workspace.md",
                  .tabHelp = {{"view.storage", "tiered-storage.md#watch-the-tiers-in-the-window"},
-                             {"view.analysis", "records.md#analyze-a-topic"},
                              {"view.acls", "security.md#control-access-with-acls"},
                              {"view.partitions", "topics.md#inspect-a-topic"},
                              {"view.consumers", "topics.md#inspect-a-topic"},
