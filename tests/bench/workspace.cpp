@@ -1,4 +1,5 @@
 // Measures the window with eight tabs, two of which stand side by side and tail 20,000 records a second each.
+// Before that, it opens a topic of a million JSON records.
 // Another process serves the cluster and runs the producers, so the memory is the window's own.
 //   packaging/build riparium_workspace_bench
 //   xvfb-run -a -s '-screen 0 1440x900x24' build/quick/bin/riparium_workspace_bench
@@ -27,7 +28,7 @@ namespace {
 
 constexpr int tab_count = 8;
 constexpr int tail_rate = 20'000;
-constexpr int switch_goal_ms = 50;
+constexpr int switch_goal_ms = 50, first_figures_goal_ms = 200;
 constexpr int memory_goal_mb = 300;
 
 void wait_for(const char* what, const std::function<bool()>& condition) {
@@ -94,6 +95,28 @@ bool measure_switching(ui::MainWindow& window, ui::ClusterContext& cluster) {
     return times.back() < switch_goal_ms;
 }
 
+/// The gap is measured while the fields of the topic are read again and again.
+bool measure_fields(ui::MainWindow& window, ui::ClusterContext& cluster, const QString& data_dir) {
+    cluster.bridge().submit(api::CreateTopics{{api::NewTopic{.name = "large", .partitions = 6}}});
+    wait_for("topic", [&] { return cluster.bridge().topics().contains({"large"}); });
+    const QString script =
+        uR"(seq 1000000 | sed 's/.*\(..\)/{"id":&,"mail":"c\1@example.com","total":\1.5,)"_s +
+        uR"("items":[{"sku":"R-\1"}]}/' | "$0"/ripariumctl produce large -d "$1")"_s;
+    QProcess::execute(u"sh"_s, {u"-c"_s, script, QApplication::applicationDirPath(), data_dir});
+
+    QElapsedTimer clock;
+    clock.start();
+    cluster.go(u"topic"_s, {u"large"_s});
+    ui::RecordsTab& records = window.findChild<ui::WorkspacePage*>()->activePane()->records();
+    wait_for("fields", [&] { return !records.viewSettings().columns().isEmpty(); });
+
+    const qint64 first_ms = clock.elapsed();
+    fmt::print("fields     first figures after {} ms (goal {})\n", first_ms, first_figures_goal_ms);
+    return bench::measure_gap(
+               "fields", [&](int) { records.read(); }, 1500) &&
+           first_ms < first_figures_goal_ms;
+}
+
 bool measure_workspace(const QString& data_dir) {
     ui::SessionFactory sessions = app::engineSessions();
     wait_for("server", [&] { return sessions.isServed(data_dir); });
@@ -107,7 +130,8 @@ bool measure_workspace(const QString& data_dir) {
 
     ui::ClusterContext* cluster = window.openDocument(data_dir, false);
     wait_for("cluster", [&] { return cluster && cluster->isRunning(); });
-    bool met = measure_tailing(open_tabs(window, *cluster));
+    bool met = measure_fields(window, *cluster, data_dir);
+    met &= measure_tailing(open_tabs(window, *cluster));
     met &= measure_switching(window, *cluster);
 
     const std::int64_t peak_mb = test_support::PeakMemory::peak_kb() / 1024;

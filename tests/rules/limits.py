@@ -41,6 +41,10 @@ An answer of | platform/decoder_command.cpp | max_answer_bytes
 Waiting for the saved | platform/decoder_command.h | longest_wait refill
 A filter | serde/filter_parser.cpp | max_filter_nesting max_filter_nodes max_filter_regexes
 Keys, when | kafka/client/scan/scan.h | max_key_bytes
+Looking back | kafka/client/scan/scan_range.cpp | max_look_back_bytes
+Fields of a topic | profile/profile.h | max_fields max_path_bytes max_field_bytes
+A summary, | profile/profile.h | max_groups max_summary_bytes
+Rows of a summary | ../ui/topics/records/fields/summary_view.h | maxRows
 A page in | ../ui/topics/records/records_view_state.h | maxPageSize
 A line of a file | serde/record_file.h | max_line_bytes
 A CSV row | serde/files/csv_table.h | max_row_bytes max_columns
