@@ -31974,6 +31974,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Some fields are left out. Their number is limited to %1, and their paths to %2 B.</source>
         <translation>Một số trường bị bỏ qua. Số trường tối đa là %1, và mỗi đường dẫn dài tối đa %2 B.</translation>
     </message>
+    <message>
+        <source>the topic may have changed: press F5</source>
+        <translation>topic có thể đã thay đổi: hãy nhấn F5</translation>
+    </message>
 </context>
 <context>
     <name>ui::TopicPane</name>

@@ -14,10 +14,10 @@ FieldSet::Entry* FieldSet::entry_for(const std::string& path) {
 }
 
 /// Shrinks the largest fields until this round cannot exceed the limit.
-base::Result<> FieldSet::make_room() {
+base::Result<> FieldSet::make_room(std::size_t max_bytes) {
     std::size_t bytes = 0;
     for (const Entry& entry : entries_) bytes += entry.peak_bytes();
-    if (bytes <= max_field_bytes) return {};
+    if (bytes <= max_bytes) return {};
 
     std::vector<Entry*> largest_first;
     for (Entry& entry : entries_) largest_first.push_back(&entry);
@@ -29,17 +29,18 @@ base::Result<> FieldSet::make_room() {
         bytes -= entry->peak_bytes();
         entry->statistics.shrink();
         bytes += entry->peak_bytes();
-        if (bytes <= max_field_bytes) return {};
+        if (bytes <= max_bytes) return {};
     }
 
     return base::Error(
         base::ErrorCategory::invalid_argument,
         fmt::format("The {} fields need more than the limit of {} MiB. Add a filter, or choose a "
                     "shorter time.",
-                    entries_.size(), max_field_bytes >> 20U));
+                    entries_.size(), max_bytes >> 20U));
 }
 
-base::Result<> FieldSet::add(std::span<const FieldColumns* const> workers, const ParallelFor& run) {
+base::Result<> FieldSet::add(std::span<const FieldColumns* const> workers, std::size_t max_bytes,
+                             const ParallelFor& run) {
     entry_of_column_.resize(workers.size());
     std::vector<Entry*> changed;
 
@@ -61,7 +62,7 @@ base::Result<> FieldSet::add(std::span<const FieldColumns* const> workers, const
         }
     }
 
-    if (const auto made = make_room(); !made) return made;
+    if (const auto made = make_room(max_bytes); !made) return made;
     run(changed.size(), [&](std::size_t index) {
         Entry& entry = *changed[index];
         for (const auto& [column, source] : entry.columns) entry.statistics.add(*column, source->moments());

@@ -1,5 +1,5 @@
 #pragma once
-// All fields of the matches, within max_field_bytes. Private to engine/profile; one thread at a time.
+// All fields of the matches, within a limit of memory. Private to engine/profile; one thread at a time.
 
 #include "profile/field_statistics.h"
 #include "profile/profiler.h"
@@ -9,7 +9,8 @@ namespace profile {
 class FieldSet {
 public:
     /// Adds the values that the workers have collected. REQUIRES: each call gets the same workers.
-    base::Result<> add(std::span<const FieldColumns* const> workers, const ParallelFor& run);
+    base::Result<> add(std::span<const FieldColumns* const> workers, std::size_t max_bytes,
+                       const ParallelFor& run);
     /// Sets the result's `fields` and `has_more_fields`.
     void describe(Result& result, const TimeZone& zone, const ParallelFor& run);
 
@@ -25,7 +26,7 @@ private:
 
     /// Returns null if there are too many fields.
     Entry* entry_for(const std::string& path);
-    base::Result<> make_room();
+    base::Result<> make_room(std::size_t max_bytes);
 
     std::deque<Entry> entries_;
     boost::unordered_flat_map<std::string, Entry*> by_path_;

@@ -35,9 +35,9 @@ using HashMap = boost::unordered_flat_map<std::uint64_t, T, AlreadyHashed>;
 template <class HashTable>
 std::size_t peak_bytes(const HashTable& table, std::size_t more) {
     constexpr std::size_t slot_bytes = sizeof(typename HashTable::value_type) + 1;
-    const std::size_t slots = table.bucket_count();
-    const bool may_grow = table.size() + more > slots / 8 * 7;
-    return slot_bytes * (may_grow ? 3 * std::max(slots, more) : slots);
+    const std::size_t capacity = table.bucket_count();
+    const bool may_grow = table.size() + more > capacity / 8 * 7;
+    return slot_bytes * (may_grow ? 3 * std::max(capacity, more) : capacity);
 }
 
 /// Returns at most max_value_bytes of the text, without splitting a character.

@@ -124,6 +124,12 @@ private:
     std::size_t next_record_ = 0;
 };
 
+bool has_large_record(const RecordChunk& chunk) {
+    constexpr std::size_t large_bytes = 1 << 20;
+    return std::ranges::any_of(chunk.records,
+                               [](const auto& it) { return it.value && it.value->size() > large_bytes; });
+}
+
 serde::MemberSet needed_members(const Query& query, const Selection& selection) {
     const auto& where = selection.conditions.where;
     serde::MemberSet members = where ? where->value_members() : serde::MemberSet();
@@ -201,8 +207,10 @@ base::Result<> Profiler::State::aggregate(const ParallelFor& run) {
         if (const auto added = groups->add(*worker.summary); !added) return added;
     }
 
+    // Beside a large summary, the fields become estimates sooner.
+    const std::size_t field_bytes = max_field_bytes - (groups ? groups->bytes() / 2 : 0);
     if (!columns.empty())
-        if (const auto added = fields.add(columns, run); !added) return added;
+        if (const auto added = fields.add(columns, field_bytes, run); !added) return added;
     for (RoundWorker& worker : workers) worker.clear();
     return {};
 }
@@ -212,8 +220,11 @@ base::Result<> Profiler::add(std::span<const RecordChunk> chunks, const Parallel
     std::deque<RoundWorker>& workers = state_->workers;
     std::atomic<std::size_t> next_chunk = 0;
 
+    // The tree of a record can take twenty times its size, so only one worker at a time builds a large one.
+    const std::size_t used = std::ranges::any_of(chunks, has_large_record) ? 1 : workers.size();
+
     while (next_chunk < chunks.size() || std::ranges::any_of(workers, &RoundWorker::has_unfinished_chunk)) {
-        run(workers.size(), [&](std::size_t index) { workers[index].work(chunks, next_chunk, stop); });
+        run(used, [&](std::size_t index) { workers[index].work(chunks, next_chunk, stop); });
         if (stop.stop_requested()) return {};
         if (const auto added = state_->aggregate(run); !added) return added;
     }

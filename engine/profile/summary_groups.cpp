@@ -51,18 +51,17 @@ void SummaryGroups::accumulate(const SummaryRows::Operand& operand, std::uint32_
 
 base::Result<> SummaryGroups::add(const SummaryRows& rows) {
     // The keys count twice, because the result has a copy.
-    const std::size_t bytes = peak_bytes(groups_, rows.rows().size()) + 2 * keys_.bytes() +
-                              records_.size() * sizeof(std::int64_t) +
-                              accumulators_.size() * sizeof(Accumulator) +
-                              peak_bytes(distinct_, distinct_.empty() ? 0 : rows.operands().size());
+    bytes_ = peak_bytes(groups_, rows.rows().size()) + 2 * keys_.bytes() +
+             records_.size() * sizeof(std::int64_t) + accumulators_.size() * sizeof(Accumulator) +
+             peak_bytes(distinct_, distinct_.empty() ? 0 : rows.operands().size());
 
     group_of_row_.clear();
-    for (std::size_t row = 0; row < rows.rows().size() && bytes <= max_summary_bytes; ++row) {
+    for (std::size_t row = 0; row < rows.rows().size() && bytes_ <= max_summary_bytes; ++row) {
         group_of_row_.push_back(group_of(rows, row));
         if (rows.rows()[row].is_first_of_record) ++records_[group_of_row_.back()];
     }
 
-    if (bytes > max_summary_bytes || records_.size() > max_groups) {
+    if (bytes_ > max_summary_bytes || records_.size() > max_groups) {
         return base::Error(
             base::ErrorCategory::invalid_argument,
             fmt::format("There are too many different values. The limit is {} million groups, and "

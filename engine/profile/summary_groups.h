@@ -13,6 +13,8 @@ public:
 
     /// Fails if the groups exceed a limit. Nothing may be added after that.
     base::Result<> add(const SummaryRows& rows);
+    /// The most memory that the last add() may have needed.
+    std::size_t bytes() const { return bytes_; }
     /// Sets the rows, `groups` and `is_rounded`.
     Summary summary() const;
 
@@ -33,6 +35,7 @@ private:
     std::deque<Accumulator> accumulators_; ///< One for each group and measure.
     HashSet distinct_;                     ///< Of a value, combined with the index of its accumulator.
     std::vector<std::uint32_t> group_of_row_;
+    std::size_t bytes_ = 0;
 };
 
 } // namespace profile

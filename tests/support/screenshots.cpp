@@ -81,7 +81,9 @@ public:
         save(u"records.png"_s);
 
         auto* overview = window_.findChild<ui::TopicOverview*>();
-        overview->setState({"partition", {.by = {"partition", "minute"}}});
+        overview->setState({"$.ship_to.country",
+                            {.by = {"$.ship_to.country", "minute"},
+                             .measures = {{profile::Measure::Kind::sum, "$.total"}}}});
         window_.findChild<QPushButton*>(u"showSummary"_s)->click();
         produceFor(2);
         save(u"fields.png"_s);

@@ -167,7 +167,7 @@ private slots:
 
     void what_a_summary_leaves_out_is_counted() {
         const Values values{R"({"n":1})",    R"({"n":"2"})", R"({"n":"many"})",
-                            R"({"n":null})", R"({"n":)",     "\x89\xfe\x01"};
+                            R"({"n":null})", "{\"n\":",      "\x89\xfe\x01"};
         const profile::SummaryQuery query{.by = {"$.typo"}, .measures = {{Kind::sum, "$.n"}}};
         const profile::Result result = try_profile(values, {.summary = query}).value();
 
@@ -210,13 +210,25 @@ private slots:
     }
 
     void every_value_and_row_has_a_filter_that_finds_its_records() {
-        const Values odd{
-            "1",        "-2.50",      "1e2",          "20260504",    "1777852800000",    "true",
-            "null",     R"("")",      R"("a\"b\\c")", R"("x || y")", R"("line\nbreak")", R"("Hà Nội")",
-            R"("007")", R"("today")", R"("null")",    "[1,2]"};
+        const Values odd{"1",
+                         "-2.50",
+                         "1e2",
+                         "20260504",
+                         "1777852800000",
+                         "true",
+                         "null",
+                         R"("")",
+                         "\"a\\\"b\\\\c\"",
+                         R"("x || y")",
+                         "\"line\\nbreak\"",
+                         R"("Hà Nội")",
+                         R"("007")",
+                         R"("today")",
+                         R"("null")",
+                         "[1,2]"};
         base::Rng rng(11);
         const Values values = generated(400, [&](int) {
-            return fmt::format(R"("first name":{},"a\"\n":[{},{}])", odd[rng.next() % odd.size()],
+            return fmt::format("\"first name\":{},\"a\\\"\\n\":[{},{}]", odd[rng.next() % odd.size()],
                                odd[rng.next() % 6], odd[7 + rng.next() % 6]);
         });
 
@@ -242,23 +254,24 @@ private slots:
     }
 
     void decoding_only_the_needed_members_gives_the_same_matches() {
-        const auto schema = serde::AvroSchema::parse(R"({"type":"record","name":"R","fields":[
-            {"name":"tags","type":{"type":"map","values":["null",{"type":"array","items":"double"}]}},
-            {"name":"kind","type":{"type":"enum","name":"K","symbols":["a","b"]}},
-            {"name":"raw","type":{"type":"fixed","name":"F","size":2}},{"name":"id","type":"long"}]})")
-                                .value();
-        const std::string body =
+        const std::string text =
+            R"({"type":"record","name":"R","fields":[)"
+            R"({"name":"tags","type":{"type":"map","values":["null",{"type":"array","items":"double"}]}},)"
+            R"({"name":"kind","type":{"type":"enum","name":"K","symbols":["a","b"]}},)"
+            R"({"name":"raw","type":{"type":"fixed","name":"F","size":2}},{"name":"id","type":"long"}]})";
+        const auto schema = serde::AvroSchema::parse({.text = text}).value();
+        const std::vector<base::Byte> body =
             schema->encode(R"({"tags":{"x":[1.5,2],"y":null},"kind":"b","raw":"ab","id":7})", 0).value();
         const serde::MemberSet members =
             std::get<serde::Filter>(serde::Filter::parse("$.id > 1 && key")).value_members();
 
-        const auto decode = [&](std::string_view bytes) {
+        const auto decode = [&](base::Bytes bytes) {
             serde::Frame frame;
-            frame.body = base::as_bytes(bytes);
+            frame.body = bytes;
             return serde::decode_frame(frame, *schema, serde::Decoder::max_text_bytes, &members);
         };
         QCOMPARE(decode(body).text, R"({"id":7})");
-        QCOMPARE(decode(body.substr(0, 9)).tried.size(), 1U);
+        QCOMPARE(decode(std::span(body).first(9)).tried.size(), 1U);
         const auto anywhere = std::get<serde::Filter>(serde::Filter::parse("$..id"));
         const bool needs_tags = anywhere.value_members().contains("tags");
         QVERIFY(needs_tags);
@@ -268,7 +281,7 @@ private slots:
         QCOMPARE(profile::narrowed("", "key == 1"), "key == 1");
         QCOMPARE(profile::narrowed("$.a || $.b", "key == 1"), "($.a || $.b) && key == 1");
         QCOMPARE(profile::narrowed("say \"hi\"", "size > 1"),
-                 R"(($ ~ "say \"hi\"" || key ~ "say \"hi\"") && size > 1)");
+                 "($ ~ \"say \\\"hi\\\"\" || key ~ \"say \\\"hi\\\"\") && size > 1");
         QVERIFY(serde::Filter::looks_like_filter(R"(typeof($.a) == "string")"));
         QVERIFY(serde::Filter::looks_like_filter("size == 5"));
         QVERIFY(!serde::Filter::looks_like_filter("size=5"));

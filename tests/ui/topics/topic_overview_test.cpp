@@ -217,6 +217,42 @@ private slots:
         QVERIFY(f.lastProfile().query.wants_fields);
     }
 
+    void a_paused_tail_still_gets_its_summary() {
+        OverviewFixture f;
+        f.tab.tail();
+        f.answer();
+        f.tab.pause(true);
+        f.child<QPushButton>("showSummary")->click();
+
+        const api::RequestId id = f.context.sent<api::ProfileTopic>().back().first;
+        QCOMPARE_NE(f.context.sent<api::PauseScan>().back().second.scan, id);
+        f.answerProfile(f.orders);
+        QCOMPARE(f.context.sent<api::PauseScan>().back().second.scan, id);
+    }
+
+    void a_hidden_tab_stops_counting_and_counts_again_when_it_returns() {
+        OverviewFixture f;
+        f.tab.read();
+        const api::RequestId id = f.context.sent<api::ProfileTopic>().back().first;
+
+        f.tab.hide();
+        QCOMPARE(f.context.sent<api::CancelScan>().back().second.scan, id);
+        f.tab.show();
+        QTRY_COMPARE_NE(f.context.sent<api::ProfileTopic>().back().first, id);
+    }
+
+    void the_figures_of_a_large_topic_say_when_they_are_older_than_the_table() {
+        OverviewFixture f;
+        f.tab.read();
+        f.context.answerSample(f.orders);
+        api::ProfileResponse large = profile_response(f.lastProfile(), f.orders);
+        large.scan.bytes_read = 100 << 20;
+        f.context.answer(f.context.sent<api::ProfileTopic>().back().first, large);
+
+        f.tab.showSent(0, -1);
+        VERIFY_ENDS_WITH(f.matchLine(), u"press F5"_s);
+    }
+
     void the_filter_completes_field_names() {
         OverviewFixture f;
         QTest::keyClicks(f.child<QLineEdit>("recordFilter"), u"$.id > 1 && $.cou"_s);

@@ -112,10 +112,7 @@ ComparisonDialog::ComparisonDialog(const Side& here, const Side& there, const QS
 
     connect(table_, &DataTable::rowActivated, this,
             [this](const QModelIndex& index) { openRecords(static_cast<std::size_t>(index.row())); });
-    connect(table_, &FiguresTable::orderRequested, this, [this](profile::RowOrder order) {
-        order_ = order;
-        showComparison();
-    });
+    connect(table_, &FiguresTable::orderRequested, this, &ComparisonDialog::compare);
     for (ProfileReader* reader : {&hereReader_, &thereReader_})
         connect(reader, &ProfileReader::changed, this, &ComparisonDialog::onProgress, Qt::QueuedConnection);
     start();
@@ -174,13 +171,25 @@ void ComparisonDialog::onProgress() {
     if (reader.progress().isReading) return;
     if (!readsThere) return read(thereReader_, there_);
 
-    const auto work = [here = hereReader_.progress().result, there = thereReader_.progress().result] {
-        return std::make_shared<const profile::Comparison>(profile::compare(here->summary, there->summary));
+    compare(order_);
+}
+
+void ComparisonDialog::compare(profile::RowOrder order) {
+    if (!hereReader_.progress().isComplete || !thereReader_.progress().isComplete) return;
+    if (!comparison_ && !isBusy()) return;
+
+    const auto work = [here = hereReader_.progress().result, there = thereReader_.progress().result, order] {
+        auto found = std::make_shared<profile::Comparison>(profile::compare(here->summary, there->summary));
+        if (order == profile::RowOrder()) return found;
+
+        for (profile::Table& values : found->values) values = profile::sorted_table(values, order);
+        return found;
     };
     runInPool(work, this,
-              [this, generation = ++generation_](std::shared_ptr<const profile::Comparison> found) {
+              [this, order, generation = ++generation_](std::shared_ptr<profile::Comparison> found) {
                   if (generation != generation_) return;
                   comparison_ = std::move(found);
+                  order_ = order;
                   showError({});
                   showComparison();
               });
@@ -203,8 +212,6 @@ void ComparisonDialog::showComparison() {
             ? FiguresTable::Rows(comparison_,
                                  &comparison_->values[static_cast<std::size_t>(differences_->checkedId())])
             : std::make_shared<profile::Table>();
-    if (comparison_ && order_ != profile::RowOrder())
-        rows = std::make_shared<profile::Table>(profile::sorted_table(*rows, order_));
 
     constexpr auto figure = FiguresTable::Column::Kind::figure;
     table_->setRows(rows,

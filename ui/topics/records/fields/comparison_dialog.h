@@ -38,6 +38,8 @@ private:
     void onProgress();
     /// Why the reader's result cannot be compared, or an empty text.
     QString problemOf(const ProfileReader& reader, const Side& side);
+    /// Compares the two results on a pool thread, because they can have millions of rows.
+    void compare(profile::RowOrder order);
     void showComparison();
     void openRecords(std::size_t row);
 

@@ -1,5 +1,6 @@
 #include "ui/topics/records/fields/profile_reader.h"
 
+#include "ui/core/bridge/clock.h"
 #include "ui/core/style/format.h"
 #include "ui/topics/records/format_text.h"
 
@@ -13,7 +14,7 @@ std::int64_t sampleRecordsOf(const ClusterContext& cluster) {
 void ProfileReader::read(api::ProfileTopic request) {
     abandon();
     request_ = std::move(request);
-    progress_ = {.isReading = true};
+    progress_ = {.startedMs = wallMs(), .isReading = true};
     isPaused_ = false;
 
     id_ = latest_.ask(*cluster_, request_, [this](Reply<api::ProfileResponse> reply) { onReply(reply); });
@@ -40,7 +41,8 @@ void ProfileReader::clear() {
 }
 
 void ProfileReader::pause(bool paused) {
-    if (id_ && std::exchange(isPaused_, paused) != paused)
+    wantsPause_ = paused;
+    if (id_ && progress_.isComplete && std::exchange(isPaused_, paused) != paused)
         cluster_->bridge().submit(api::PauseScan{*id_, paused});
 }
 
@@ -63,6 +65,7 @@ void ProfileReader::onReply(Reply<api::ProfileResponse> reply) {
 
     if (reply.isLast()) id_.reset();
     progress_.isReading = isRunning() && !progress_.isComplete;
+    pause(wantsPause_);
     if (reply.isLast() && !reply.failed() && (!reply || scan.cancelled)) emit interrupted();
     emit changed();
 }

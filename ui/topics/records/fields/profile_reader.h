@@ -17,7 +17,7 @@ public:
     struct Progress {
         ProfileResult result; ///< Null until the first one.
         api::ProfileResponse::Coverage coverage;
-        qint64 bytesRead = 0;
+        qint64 startedMs = 0, bytesRead = 0;
         bool isReading = false;  ///< It reads the records that existed at its start.
         bool isComplete = false; ///< The result includes all of those, or all of their sample.
         QString failure;
@@ -33,6 +33,7 @@ public:
     void read(api::ProfileTopic request);
     /// Keeps the result so far.
     void stop();
+    /// It takes effect once the existing records have been read.
     void pause(bool paused);
     void clear();
 
@@ -54,7 +55,7 @@ private:
     std::optional<api::RequestId> id_;
     api::ProfileTopic request_;
     Progress progress_;
-    bool isPaused_ = false;
+    bool wantsPause_ = false, isPaused_ = false;
 };
 
 } // namespace ui

@@ -217,8 +217,12 @@ bool SummaryView::hasRows() const {
     return stack_->currentWidget() == table_;
 }
 
-void SummaryView::exportRows(const QString& topic) {
-    if (hasRows()) table_->exportRows(topic + "-summary"_L1, query_.writer(zone_));
+void SummaryView::exportRows(QString name) {
+    if (!hasRows()) return;
+
+    const std::size_t rows = table_->rows()->size();
+    if (std::cmp_less(rows, result_->summary.groups)) name += u"-first-%1"_s.arg(rows);
+    table_->exportRows(name, query_.writer(zone_));
 }
 
 } // namespace ui

@@ -53,7 +53,8 @@ public:
     /// Shows the reader's summary in the order of `wanted`, or why there is none.
     void showSummary(const ProfileReader& reader, const profile::SummaryQuery& wanted, bool utc);
     bool hasRows() const;
-    void exportRows(const QString& topic);
+    /// `name` is the proposed name of the file, without an ending.
+    void exportRows(QString name);
 
 signals:
     void conditionChosen(const QString& condition);

@@ -9,7 +9,9 @@
 #include "ui/topics/records/fields/summary_view.h"
 #include "ui/topics/records/topic_view_settings.h"
 
+#include <QHideEvent>
 #include <QTextDocument>
+#include <QTimer>
 
 namespace ui {
 
@@ -66,7 +68,7 @@ TopicOverview::TopicOverview(ClusterContext& cluster, TopicViewSettings& setting
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &TopicOverview::reconcile);
     connect(&settings_, &TopicViewSettings::columnsChanged, this, &TopicOverview::refresh);
     for (const auto signal : {&TopicViewSettings::decodersChanged, &TopicViewSettings::utcChanged})
-        connect(&settings_, signal, this, &TopicOverview::reconcile, Qt::QueuedConnection);
+        connect(&settings_, signal, this, [this] { edit([](OverviewState&) {}); }, Qt::QueuedConnection);
     arrange();
 }
 
@@ -210,7 +212,10 @@ void TopicOverview::select(const api::ScanRecords& selection, bool follows, cons
 
 void TopicOverview::invalidateIfSmall() {
     constexpr qint64 smallBytes = 16 << 20;
-    if (!reader_.isRunning() && !isStopped_ && reader_.progress().bytesRead < smallBytes) invalidate();
+    if (reader_.isRunning() || isStopped_ || reader_.progress().bytesRead >= smallBytes)
+        isStale_ = true;
+    else
+        invalidate();
 }
 
 void TopicOverview::clear() {
@@ -219,13 +224,9 @@ void TopicOverview::clear() {
     reader_.clear();
 }
 
-void TopicOverview::pause(bool paused) {
-    isPaused_ = paused;
-    reader_.pause(paused);
-}
-
 void TopicOverview::stop() {
-    isStopped_ = true;
+    isStopped_ = isReading();
+    isStale_ = isStale_ || follows_;
     follows_ = false;
     reader_.stop();
 }
@@ -237,8 +238,13 @@ api::ProfileTopic TopicOverview::wantedProfile() const {
         .follows = follows_};
     wanted.selection.key_format = settings_.decoder(TopicViewSettings::key).spec();
     wanted.selection.value_format = settings_.decoder(TopicViewSettings::value).spec();
-    if (!readsAll_) wanted.sample_records = sampleRecordsOf(cluster_);
     if (!settings_.isUtc()) wanted.query.zone = userTimeZone();
+
+    // The user's decoder command may be slow, and the table needs it too.
+    constexpr std::int64_t sampleForCommand = 500;
+    const bool usesCommand = settings_.decoder(TopicViewSettings::key).format() == serde::Format::command ||
+                             settings_.decoder(TopicViewSettings::value).format() == serde::Format::command;
+    if (!readsAll_) wanted.sample_records = usesCommand ? sampleForCommand : sampleRecordsOf(cluster_);
 
     if (state_.showsSummary) {
         wanted.query.summary = state_.summary;
@@ -270,11 +276,11 @@ void TopicOverview::reconcile() {
         wanted.query.summary == summary || (!wanted.query.summary && progress.failure.isEmpty());
     if (hasSameRecords && hasSummary && wanted.query.split_by == current.query.split_by) return refresh();
 
-    areFieldsComplete_ = areFieldsComplete_ && hasSameRecords && !wanted.follows;
+    areFieldsComplete_ = areFieldsComplete_ && hasSameRecords && !wanted.follows && !isStale_;
     wanted.query.wants_fields = !areFieldsComplete_;
+    if (wanted.query.wants_fields) isStale_ = false;
     isOutdated_ = false;
     reader_.read(std::move(wanted));
-    reader_.pause(isPaused_);
 }
 
 void TopicOverview::onProgress() {
@@ -328,16 +334,19 @@ void TopicOverview::refreshMatches() {
     const bool isFiltered = selection.where || !selection.contains.empty();
 
     matchCount_->setText(result ? format::number(result->matches) : QString(format::none));
-    coverage_->setText(result               ? coverageText(progress, isFiltered, settings_.isUtc())
-                       : progress.isReading ? tr("Counting…")
-                                            : progress.failure);
+    QString coverage = progress.isReading ? tr("Counting…") : progress.failure;
+    if (result) coverage = coverageText(progress, isFiltered, settings_.isUtc());
+    if (result && isStale_) coverage += u" · "_s + tr("the topic may have changed: press F5");
+    coverage_->setText(coverage);
 
-    const qint64 undecodable = result ? result->undecodable : 0;
+    // A profile without the fields decodes only what it needs.
+    const ProfileResult& decoded = areFieldsComplete_ && fields_ ? fields_ : result;
+    const qint64 undecodable = decoded ? decoded->undecodable : 0;
     undecodable_->setVisible(undecodable > 0);
     undecodable_->setText(tr("%1 undecodable").arg(format::number(undecodable)));
     if (undecodable > 0) {
         undecodable_->setToolTip(
-            Qt::convertFromPlainText(qt(result->undecodable_reason), Qt::WhiteSpaceNormal));
+            Qt::convertFromPlainText(qt(decoded->undecodable_reason), Qt::WhiteSpaceNormal));
     }
 
     readAll_->setVisible(progress.isSample());
@@ -387,13 +396,26 @@ bool TopicOverview::hasSummaryRows() const {
 }
 
 void TopicOverview::exportSummary() {
-    summary_->exportRows(qt(reader_.request().selection.topic));
+    // The name is all that tells a reader of the file what its rows cover.
+    const ProfileReader::Progress& progress = reader_.progress();
+    QString name = qt(reader_.request().selection.topic) + "-summary"_L1;
+    if (!progress.isComplete) name += "-incomplete"_L1;
+    if (progress.isSample()) name += "-of-sample"_L1;
+    summary_->exportRows(name);
 }
 
 void TopicOverview::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     // The tab first gives it the selection that it shows.
     QTimer::singleShot(0, this, &TopicOverview::reconcile);
+}
+
+void TopicOverview::hideEvent(QHideEvent* event) {
+    QWidget::hideEvent(event);
+    if (event->spontaneous() || !reader_.isRunning()) return;
+
+    invalidate();
+    reader_.stop();
 }
 
 void TopicOverview::resizeEvent(QResizeEvent* event) {

@@ -33,10 +33,10 @@ public:
     void select(const api::ScanRecords& selection, bool follows, const QString& filter);
     /// The next select() reads again, even if it has the same selection.
     void invalidate() { isOutdated_ = true; }
-    /// The same, but only if reading again is cheap.
+    /// The same if reading again is cheap. Otherwise the figures say how old they are.
     void invalidateIfSmall();
     void clear();
-    void pause(bool paused);
+    void pause(bool paused) { reader_.pause(paused); }
     /// Keeps the figures so far.
     void stop();
     bool isReading() const { return reader_.progress().isReading; }
@@ -62,6 +62,7 @@ signals:
 
 protected:
     void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
@@ -87,9 +88,10 @@ private:
 
     std::optional<api::ScanRecords> selection_;
     QString filter_;
-    bool follows_ = false, isPaused_ = false;
+    bool follows_ = false;
     bool isOutdated_ = false; ///< The selection must be read again.
     bool isStopped_ = false;  ///< By the user. Only a change reads again.
+    bool isStale_ = false;    ///< The topic has changed, but reading it again is left to the user.
     bool readsAll_ = false;
 
     /// Outlasts the profiles that only the summary or the histogram needs, and the start of any other.
