@@ -24783,14 +24783,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>tạm tính, đã đọc %1</translation>
     </message>
     <message>
-        <source>incomplete: stopped at %1</source>
-        <translation>chưa đầy đủ: đã dừng ở %1</translation>
-    </message>
-    <message>
-        <source>a sample of %1</source>
-        <translation>mẫu từ %1</translation>
-    </message>
-    <message>
         <source>%1 to %2</source>
         <translation>%1 đến %2</translation>
     </message>
@@ -24799,6 +24791,18 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>
             <numerusform>khoảng %1 bản ghi (%2)</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>incomplete: reading has stopped</source>
+        <translation>chưa đầy đủ: đã dừng đọc</translation>
+    </message>
+    <message>
+        <source>sampled from %1</source>
+        <translation>lấy mẫu từ %1</translation>
+    </message>
+    <message>
+        <source>%1 without a timestamp</source>
+        <translation>%1 không có timestamp</translation>
     </message>
 </context>
 <context>
@@ -31937,10 +31941,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>The fields of the matching records appear here.</source>
         <translation>Các trường của những bản ghi khớp sẽ hiện ở đây.</translation>
-    </message>
-    <message>
-        <source>The figures are incomplete. %1</source>
-        <translation>Các con số chưa đầy đủ. %1</translation>
     </message>
     <message>
         <source>Counting…</source>

@@ -127,17 +127,6 @@ std::string pasteable_word(const std::string& text) {
     return !text.empty() && std::ranges::all_of(text, is_plain) ? text : base::shell_quoted(text);
 }
 
-/// Omits single client properties, which can hold a password.
-std::string cluster_options_of(const Invocation& call) {
-    std::string options;
-    for (const char* name : {"--data-dir", "--context", "--bootstrap-server", "--command-config"}) {
-        if (const auto value = call.value(name)) {
-            options += fmt::format(" {} {}", name, pasteable_word(*value));
-        }
-    }
-    return options;
-}
-
 /// Returns an empty string if ripariumctl cannot make the change.
 std::string practice_fix_command(const api::PracticeFinding& finding, const HealthReport& report) {
     std::vector<std::string> topics;
@@ -250,6 +239,16 @@ std::string practice_lines(api::PracticeFinding finding, const HealthReport& rep
 }
 
 } // namespace
+
+std::string cluster_options_of(const Invocation& call) {
+    std::string options;
+    for (const char* name : {"--data-dir", "--context", "--bootstrap-server", "--command-config"}) {
+        if (const auto value = call.value(name)) {
+            options += fmt::format(" {} {}", name, pasteable_word(*value));
+        }
+    }
+    return options;
+}
 
 std::string problem_message(const api::Problem& problem, const api::RowStore& rows) {
     return api::describe_problem(problem, rows.cluster, base::SystemClock().wall_ms()).english();

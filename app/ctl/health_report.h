@@ -28,4 +28,8 @@ void add_health_json(boost::json::object& status, const HealthReport& report, co
 
 std::string problem_message(const api::Problem& problem, const api::RowStore& rows);
 
+/// Selects the same cluster in a suggested command. It omits single client properties, which can hold a
+/// password.
+std::string cluster_options_of(const Invocation& call);
+
 } // namespace ctl

@@ -67,7 +67,7 @@ std::string narrowed(std::string_view search, std::string_view condition) {
         return as_conjunct(search) + " && " + as_conjunct(condition);
 
     const std::string text = literal({ValueType::string, search});
-    return fmt::format("($ ~ {0} || key ~ {0}) && {1}", text, as_conjunct(condition));
+    return fmt::format("($ ~ {0} || key ~ {0} || headers ~ {0}) && {1}", text, as_conjunct(condition));
 }
 
 } // namespace profile

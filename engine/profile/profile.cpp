@@ -13,13 +13,15 @@ int column_score(const Field& field, std::int64_t matches) {
     if (!field.path.starts_with("$") || field.path == "$" || field.path.contains("[*]")) return 0;
     if (field.top.empty() || field.scalars * 2 < matches) return 0;
 
+    if (std::ranges::contains(field.marks, Mark::Kind::disappeared, &Mark::kind)) return 0;
+
     const bool is_constant = field.distinct == 1 && matches > 1;
     if (is_constant || field.is_time || field.top.front().value.text.size() > max_cell_bytes) return 1;
 
     const bool is_category = field.distinct <= max_categories && field.distinct * 2 <= field.scalars;
     const bool is_outermost = std::ranges::count(field.path, '.') == 1;
     const bool is_usual = field.scalars * 10 >= matches * 9;
-    return 2 + (is_category || field.numbers ? 2 : 0) + (is_usual ? 2 : 0) + (is_outermost ? 1 : 0);
+    return 2 + (is_category || field.numbers ? 3 : 0) + (is_usual ? 2 : 0) + (is_outermost ? 1 : 0);
 }
 
 } // namespace

@@ -230,7 +230,10 @@ private:
             return any_in_payload(payload_of(operand), operand, use);
         case Root::header:
             for (const auto& [header_name, bytes] : fields.headers) {
-                if (header_name != operand.constant.text) continue;
+                const bool searches_all = operand.constant.kind == ValueKind::missing;
+                if (searches_all && use(Scalar{ValueKind::text, std::string(header_name)})) return true;
+                if (!searches_all && header_name != operand.constant.text) continue;
+
                 ParsedPayload header;
                 header.reset_to_header(bytes);
                 if (any_in_payload(header, operand, use)) return true;
@@ -389,7 +392,9 @@ void Filter::collect_evidence(LazyRecord& subject, FilterEvidence& evidence) con
             const Node& node = nodes_[i];
             const bool accepts_missing =
                 node.op == (node.b.constant.kind == ValueKind::null ? Operator::equal : Operator::not_equal);
-            if (node.a.root != Root::constant && accepts_missing == node.is_negated)
+            const bool is_any_header =
+                node.a.root == Root::header && node.a.constant.kind == ValueKind::missing;
+            if (node.a.root != Root::constant && !is_any_header && accepts_missing == node.is_negated)
                 evidence.suspects_[i] = {.field = node.a.source, .compared_with = node.b.source};
         }
     }

@@ -320,8 +320,10 @@ private:
         if (operand.root == Root::key || operand.root == Root::header) take_path(operand);
         if (problem_ || operand.root != Root::header) return;
 
-        // The first step is the header's name. The other steps are a path into its value.
+        // The first step is the header's name. The other steps are a path into its value. Without any
+        // step, ~ searches the names and values of all headers.
         const auto name = operand.path.take_first_name();
+        if (!name && operand.path.empty() && base::trimmed(text_).starts_with('~')) return;
         if (!name) return fail(Why::bad_path);
         operand.constant = {Scalar::Kind::text, *name};
     }

@@ -167,8 +167,7 @@ private slots:
 
         QCOMPARE(anchorsOfTabs(u"topic"_s, {u"orders"_s}),
                  QStringList({u"read-records"_s, u"inspect-a-topic"_s, u"configure-a-topic"_s,
-                              u"watch-the-tiers-in-the-window"_s, u"analyze-a-topic"_s,
-                              u"control-access-with-acls"_s}));
+                              u"watch-the-tiers-in-the-window"_s, u"control-access-with-acls"_s}));
     }
 
     void back_returns_to_where_a_link_was_followed() {

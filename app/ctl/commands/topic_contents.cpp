@@ -1,6 +1,7 @@
 // ripariumctl topic fields, summarize and compare: what the records of a topic contain.
 
 #include "app/ctl/cluster_reference.h"
+#include "app/ctl/health_report.h"
 #include "app/ctl/output.h"
 #include "app/ctl/records/selection_options.h"
 #include "app/ctl/records/topic_profile.h"
@@ -12,6 +13,7 @@
 
 #include <boost/json/serialize.hpp>
 #include <fmt/ranges.h>
+#include <ranges>
 
 namespace ctl {
 
@@ -147,7 +149,32 @@ std::string mark_text(const profile::Mark& mark, const profile::TimeZone& zone) 
     }
 }
 
-void print_fields_text(const TopicProfile& read) {
+/// A command that shows what the mark has found, among the same records.
+std::string command_for_mark(const Invocation& call, const profile::Field& field, const profile::Mark& mark) {
+    constexpr std::size_t max_filter_bytes = 200;
+    std::string options = cluster_options_of(call);
+    for (const Option& option : with_selection_options({}, {})) {
+        if (option.name == "--where") continue;
+        for (const std::string& value : call.values(option.name)) {
+            options +=
+                fmt::format(" {}{}", option.name, value.empty() ? "" : ' ' + base::shell_quoted(value));
+        }
+    }
+
+    const std::string& topic = call.arguments[0];
+    const std::string where = call.value("--where").value_or("");
+    if (mark.filter.size() <= max_filter_bytes) {
+        const std::string filter =
+            where.empty() ? mark.filter : fmt::format("({}) && ({})", where, mark.filter);
+        return fmt::format("consume {}{} --where {}", topic, options, base::shell_quoted(filter));
+    }
+
+    if (!where.empty()) options += " --where " + base::shell_quoted(where);
+    return fmt::format("topic summarize {}{} --by {} | head -n {}", topic, options,
+                       base::shell_quoted(field.path), mark.count + 1);
+}
+
+void print_fields_text(const Invocation& call, const TopicProfile& read) {
     Table table{"FIELD", "TYPE", "PRESENT", "DISTINCT", "VALUES"};
     std::string marks, notes;
     for (const profile::Field& field : read.result->fields) {
@@ -156,11 +183,7 @@ void print_fields_text(const TopicProfile& read) {
                    values_text(field)});
 
         for (const profile::Mark& mark : field.marks) {
-            constexpr std::size_t max_filter_bytes = 200;
-            const std::string next_step =
-                mark.filter.size() <= max_filter_bytes
-                    ? fmt::format("consume {} --where {}", read.topic, base::shell_quoted(mark.filter))
-                    : fmt::format("topic summarize {} --by {}", read.topic, base::shell_quoted(field.path));
+            const std::string next_step = command_for_mark(call, field, mark);
             marks +=
                 fmt::format("\n{} {}:\n  ripariumctl {}", field.path, mark_text(mark, read.zone), next_step);
         }
@@ -255,7 +278,7 @@ void topic_fields(const Invocation& call) {
         print(fmt::format("{},\"more_fields\":{},\"fields\":[{}]}}\n", members, read.result->has_more_fields,
                           fmt::join(fields, ",")));
     } else {
-        wants_text_table(call) ? print_fields_text(read) : print_fields_csv(read);
+        wants_text_table(call) ? print_fields_text(call, read) : print_fields_csv(read);
     }
 
     read.report_coverage();
@@ -425,7 +448,7 @@ Commands topic_contents_commands() {
          "repeats.\n"
          "Only committed records count. Standard error says which records the figures cover.\n"
          "  ripariumctl topic fields orders\n"
-         "  ripariumctl topic fields orders --where '$.status == \"failed\"' -o json"},
+         "  ripariumctl topic fields orders --since 1h --where '$.paid' -o json"},
         {"topic summarize", "TOPIC", "Count a topic's records by fields and time", Target::brokers,
          topic_summarize,
          with_selection_options(

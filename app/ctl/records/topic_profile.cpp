@@ -40,14 +40,14 @@ void TopicProfile::report_coverage() const {
     report_done(text + '.');
 
     if (unread > 0)
-        report_done(fmt::format("This is a sample of {}. To read them all, add --all.", size_text()));
+        report_done(fmt::format("That is only a sample, from {}. To read them all, add --all.", size_text()));
     if (blocked > 0) {
         report_done(fmt::format("A transaction is open, so up to {} from its start on are not counted.",
                                 pluralize(blocked, "record")));
     }
     if (result->undecodable > 0) {
-        report_done(fmt::format("{} could not be decoded. {}", pluralize(result->undecodable, "record"),
-                                result->undecodable_reason));
+        report_done(fmt::format("{} could not be decoded. The first: {}",
+                                pluralize(result->undecodable, "record"), result->undecodable_reason));
     }
 }
 

@@ -12,6 +12,7 @@
 
 #include <fmt/ranges.h>
 #include <numeric>
+#include <ranges>
 
 class ProfileTest : public QObject {
     Q_OBJECT
@@ -280,8 +281,15 @@ private slots:
     void a_condition_narrows_any_search() {
         QCOMPARE(profile::narrowed("", "key == 1"), "key == 1");
         QCOMPARE(profile::narrowed("$.a || $.b", "key == 1"), "($.a || $.b) && key == 1");
-        QCOMPARE(profile::narrowed("say \"hi\"", "size > 1"),
-                 "($ ~ \"say \\\"hi\\\"\" || key ~ \"say \\\"hi\\\"\") && size > 1");
+        const auto filter =
+            std::get<serde::Filter>(serde::Filter::parse(profile::narrowed("ios", "size > 1")));
+        const base::Bytes ios = base::as_bytes("iOS"), web = base::as_bytes("web");
+        QVERIFY(filter.matches({.key = ios}));
+        QVERIFY(filter.matches({.value = ios}));
+        QVERIFY(filter.matches({.value = web, .headers = {{"source", ios}}}));
+        QVERIFY(filter.matches({.headers = {{"ios-version", std::nullopt}}}));
+        QVERIFY(!filter.matches({.value = web, .headers = {{"source", web}}}));
+
         QVERIFY(serde::Filter::looks_like_filter(R"(typeof($.a) == "string")"));
         QVERIFY(serde::Filter::looks_like_filter("size == 5"));
         QVERIFY(!serde::Filter::looks_like_filter("size=5"));

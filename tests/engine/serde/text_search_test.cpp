@@ -160,7 +160,7 @@ private slots:
             {R"(record.value.note.contains("x") && record.key === 'k')", R"($.note ~ "x" && key == "k")"},
             {"$.a == 1 and $.b == TRUE", "$.a == 1 && $.b == true"},
             {"$.total > 10", "$.total > 10"},
-            {R"(typeof($.total) == "string")", example},
+            {R"(length($.items) > 2)", example},
             {"status IN ('a', 'b')", example},
             {"total:[1 TO 5]", example},
             {".items[] | length", example},

@@ -239,7 +239,7 @@ class TopicContents(unittest.TestCase):
             [tuple(it.values()) for it in sample['rows']], [(0, 80_000, 119_999), (1, 20_000, 29_999)]
         )
         self.assertIn(
-            'a sample of about 150000 records', self.topic('fields', 'large', cluster=external).stderr
+            'a sample, from about 150000 records', self.topic('fields', 'large', cluster=external).stderr
         )
         self.assertIn(
             '--all', self.topic('compare', 'large', 'large', '--by', '$', code=1, cluster=external).stderr

@@ -61,7 +61,7 @@ class SchemaRecords(unittest.TestCase):
             self.assertEqual(self.ctl('consume', topic, '--key', '7').stdout, b'')
 
     def test_a_search_fails_if_it_cannot_look_into_records(self):
-        self.create('opaque', [gzip.compress(b'Ada ' * 20), b'\0\0\0\x30\x39\x02\x04\x06\x08', b'Ada'])
+        self.create('opaque', [gzip.compress(b'Ada ' * 20)[2:], b'\0\0\0\x30\x39\x02\x04\x06\x08', b'Ada'])
 
         for search in ('--grep', 'Ada'), ('--where', '$ ~ "Ada"'):
             done = self.ctl('consume', 'opaque', *search, code=1)

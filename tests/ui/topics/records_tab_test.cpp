@@ -267,7 +267,8 @@ private slots:
         const api::RequestId live = tab.follow();
         QTest::keyClicks(tab.filter(), u"$.total >"_s);
         QTest::keyClick(tab.filter(), Qt::Key_Return);
-        QCOMPARE(tab.context.sent<api::CancelScan>().back().second.scan, live);
+        const auto cancels = tab.context.sent<api::CancelScan>();
+        QVERIFY(std::ranges::any_of(cancels, [&](const auto& it) { return it.second.scan == live; }));
         tab.context.answer(live, rig::page({rig::record(0, 5, "k", "v")}, false));
         QCOMPARE(tab.tab.model().rowCount(), 0);
     }

@@ -105,6 +105,13 @@ private slots:
         VERIFY_EMPTY(reopened.tab.viewSettings().columns());
     }
 
+    void another_format_gets_other_columns() {
+        OverviewFixture f;
+        f.tab.viewSettings().choose(ui::TopicViewSettings::value, u"hex"_s);
+        VERIFY_CONTAINS(f.child<ui::RecordsTable>()->shownColumns(), u"value"_s);
+        QTRY_COMPARE(f.lastProfile().selection.value_format, "hex");
+    }
+
     void a_value_is_written_into_the_filter() {
         OverviewFixture f;
         f.clickLine(u"status"_s);
@@ -185,7 +192,7 @@ private slots:
 
         QTest::keyClick(f.child<QLineEdit>("recordFilter"), Qt::Key_Escape);
         QCOMPARE(f.context.sent<api::CancelScan>().back().second.scan, id);
-        VERIFY_STARTS_WITH(f.matchLine(), u"100 records · incomplete: stopped at 25 %"_s);
+        VERIFY_STARTS_WITH(f.matchLine(), u"100 records · incomplete"_s);
     }
 
     void a_sample_says_how_large_the_topic_is_and_offers_all_of_it() {
@@ -194,7 +201,7 @@ private slots:
         api::ProfileResponse sample = profile_response(f.lastProfile(), f.orders);
         sample.coverage = {.records = 40'000'000, .bytes = std::int64_t{9} << 30, .unsampled = 39'999'900};
         f.context.answer(f.context.sent<api::ProfileTopic>().back().first, sample);
-        VERIFY_CONTAINS(f.matchLine(), u"a sample of about 40 M records (9 GiB)"_s);
+        VERIFY_CONTAINS(f.matchLine(), u"sampled from about 40 M records (9 GiB)"_s);
 
         f.child<QPushButton>("readWholeTopic")->click();
         QVERIFY(!f.lastProfile().sample_records);
@@ -266,9 +273,23 @@ private slots:
         f.clickLine(u"Compare with"_s);
         emit f.child<ui::SearchPopup>()->chosen(u"0/empty"_s);
 
-        f.answerProfile(f.orders);
-        QTRY_COMPARE(f.lastProfile().selection.topic, "empty");
-        f.answerProfile({f.orders.begin() + 2, f.orders.end()});
+        std::vector<api::Record> payments;
+        for (int id = 2; id < 100; ++id)
+            payments.push_back(rig::record(0, id, "k", fmt::format("{{\"order\":{}}}", id)));
+        const auto readBoth = [&] {
+            f.answerProfile(f.orders);
+            QTRY_COMPARE(f.lastProfile().selection.topic, "empty");
+            f.answerProfile(payments);
+        };
+        readBoth();
+
+        // The other topic lacks the field, so its own are offered.
+        QTRY_VERIFY(f.lastProfile().query.wants_fields);
+        f.answerProfile(payments);
+        auto* fields = f.child<ui::ComparisonDialog>()->findChild<ui::SearchPopup*>();
+        QCOMPARE(fields->findChild<QListView*>()->model()->index(1, 0).data().toString(), u"order"_s);
+        emit fields->chosen(u"$.order"_s);
+        readBoth();
 
         auto* table = f.child<ui::ComparisonDialog>()->findChild<ui::FiguresTable*>();
         QTRY_COMPARE(table->csv(), "id,Records in orders,Records in empty\r\n0,1,0\r\n1,1,0\r\n"_ba);

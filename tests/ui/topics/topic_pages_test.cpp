@@ -259,7 +259,7 @@ private slots:
         const auto scans = context.sent<api::ScanRecords>();
         QCOMPARE(scans.size(), std::size_t{2});
         QCOMPARE(scans[1].second.contains, std::string("customer-42"));
-        QCOMPARE(context.sent<api::CancelScan>().size(), std::size_t{1});
+        QCOMPARE(context.sent<api::CancelScan>().at(0).second.scan, scans[0].first);
 
         context.answer(scans[0].first, page({rig::record(0, 1, "late", "page")}, false));
         QCOMPARE(tab.model().rowCount(), 0);

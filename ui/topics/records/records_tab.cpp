@@ -548,9 +548,17 @@ void RecordsTab::refreshStatus() {
     // The placeholder of an empty table explains all problems but warnings.
     const bool showsProblem =
         hasRows || !progress.response.warnings.empty() || !progress.earlierProblems.isEmpty();
-    problemBanner_->setProblem(showsProblem ? readingProblemText(reader_, model_) : QString());
+    const QString ofTable = readingProblemText(reader_, model_);
+    QStringList problems = overview_->problems();
+    problems.removeIf([&](const QString& it) { return ofTable.contains(it); });
+    if (showsProblem && !ofTable.isEmpty()) problems.prepend(ofTable);
+    problemBanner_->setProblem(problems.join(u' '));
+
+    // Below a summary, the line is only about a live tail.
     const bool showsSummary = overview_->state().showsSummary;
-    statusLine_->setText(showsSummary ? QString() : readingStatusText(reader_, model_, isEdited(), isUtc()));
+    statusLine_->setText(showsSummary && tailState() == TailState::off
+                             ? QString()
+                             : readingStatusText(reader_, model_, isEdited(), isUtc()));
 
     const QString notice = isEdited() ? tr("Not read yet: press Enter") : outdatedText(reader_);
     if (const QString error = scanBar_->inputProblem(); !error.isEmpty() && unavailable.isEmpty())

@@ -69,6 +69,10 @@ QString TopicViewSettings::choose(Part part, const QString& spec) {
     (part == key ? decoder_.keys : decoder_.values) = std::move(*made);
     (part == Part::key ? settings::keyFormat : settings::valueFormat).of(settingName_).setOrRemove(spec);
     emit decodersChanged();
+
+    // Another format has other fields.
+    if (part == value && hasSuggestedColumns() && !std::exchange(columns_, {}).isEmpty())
+        emit columnsChanged();
     return {};
 }
 

@@ -7,6 +7,7 @@
 #include "ui/core/widgets/search_popup.h"
 #include "ui/topics/records/fields/figures_table.h"
 #include "ui/topics/records/fields/profile_text.h"
+#include "ui/topics/records/fields/summary_view.h"
 #include "ui/topics/records/topic_view_settings.h"
 
 #include <QButtonGroup>
@@ -76,10 +77,12 @@ ComparisonDialog::ComparisonDialog(const Side& here, const Side& there, const QS
                       : tr("The values of %1, in the records that match %2.").arg(here.field, filter),
                   parent),
       here_(here), there_(there),
-      otherField_(withName(form().addLine(tr("Field in %1").arg(qt(there.selection.topic)), there.field),
-                           "otherField")),
+      otherField_(makeButton({}, "otherField", this, [this] { promptForOtherField(); })),
       differences_(new QButtonGroup(this)), table_(withName(new FiguresTable(this), "comparisonTable")),
       note_(makeNote("comparisonNote", style::Tone::muted, this)) {
+    otherField_->setAutoDefault(false);
+    form().add(tr("Field in %1").arg(qt(there.selection.topic)), otherField_);
+
     auto* row = new QHBoxLayout;
     for (int difference = 0; difference < std::ssize(profile::Comparison::difference_names); ++difference) {
         QPushButton* button = makeButton({}, "difference", this, [this] { showComparison(); });
@@ -115,18 +118,32 @@ ComparisonDialog::ComparisonDialog(const Side& here, const Side& there, const QS
     connect(table_, &FiguresTable::orderRequested, this, &ComparisonDialog::compare);
     for (ProfileReader* reader : {&hereReader_, &thereReader_})
         connect(reader, &ProfileReader::changed, this, &ComparisonDialog::onProgress, Qt::QueuedConnection);
+    connect(&fieldsReader_, &ProfileReader::changed, this, [this] {
+        if (!fieldsReader_.progress().isComplete) return;
+        promptForField(
+            otherField_, fieldsReader_.progress().result, {}, [](const profile::Field&) { return true; },
+            [this](const std::string& path) {
+                there_.field = qt(path);
+                start();
+            });
+    });
     start();
 }
 
 void ComparisonDialog::start() {
     ++generation_;
     comparison_.reset();
-    there_.field = otherField_->text().trimmed();
+    otherField_->setText(elidedButtonText(*this, there_.field, 60) + u'…');
     showComparison();
 
     beginWork(tr("Reading…"));
     thereReader_.clear();
     read(hereReader_, here_);
+}
+
+void ComparisonDialog::promptForOtherField() {
+    constexpr std::int64_t enoughRecords = 10'000;
+    fieldsReader_.read({there_.selection, {.wants_fields = true}, enoughRecords});
 }
 
 void ComparisonDialog::read(ProfileReader& reader, const Side& side) {
@@ -161,6 +178,9 @@ void ComparisonDialog::onProgress() {
     ProfileReader& reader = readsThere ? thereReader_ : hereReader_;
     if (const QString problem = problemOf(reader, readsThere ? there_ : here_); !problem.isEmpty()) {
         showError(problem);
+        note_->clear();
+        if (readsThere && reader.progress().isComplete && !reader.progress().isSample())
+            promptForOtherField();
         return reader.stop();
     }
 

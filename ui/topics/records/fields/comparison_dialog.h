@@ -35,6 +35,7 @@ signals:
 private:
     void start();
     void read(ProfileReader& reader, const Side& side);
+    void promptForOtherField();
     void onProgress();
     /// Why the reader's result cannot be compared, or an empty text.
     QString problemOf(const ProfileReader& reader, const Side& side);
@@ -45,12 +46,13 @@ private:
 
     Side here_, there_;
     ProfileReader hereReader_{here_.cluster}, thereReader_{there_.cluster};
+    ProfileReader fieldsReader_{there_.cluster}; ///< For promptForOtherField().
     bool readsAll_ = false;
     int generation_ = 0; ///< Identifies the comparison that is being computed.
     std::shared_ptr<const profile::Comparison> comparison_;
     profile::RowOrder order_;
 
-    QLineEdit* otherField_;
+    QPushButton* otherField_;
     QButtonGroup* differences_;
     FiguresTable* table_;
     QLabel* note_;

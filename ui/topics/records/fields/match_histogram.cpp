@@ -9,6 +9,7 @@
 #include <QPainter>
 #include <QTextDocument>
 #include <QToolTip>
+#include <ranges>
 
 namespace ui {
 
@@ -46,6 +47,17 @@ QSize MatchHistogram::sizeHint() const {
 void MatchHistogram::setHistogram(profile::Histogram histogram, bool utc) {
     histogram_ = std::move(histogram);
     utc_ = utc;
+
+    const auto isFree = [this](const std::optional<profile::Value>& owner) {
+        return !owner ||
+               !std::ranges::contains(histogram_.series, *owner, &profile::Histogram::Series::value);
+    };
+    for (const profile::Histogram::Series& series : histogram_.series) {
+        if (std::ranges::contains(colorOwners_, std::optional(series.value))) continue;
+        if (const auto free = std::ranges::find_if(colorOwners_, isFree); free != colorOwners_.end())
+            *free = series.value;
+    }
+
     axisTop_ = histogram_.counts.empty() ? 1 : roundedAxisTop(std::ranges::max(histogram_.counts));
     update();
 }
@@ -83,9 +95,13 @@ std::vector<MatchHistogram::Layer> MatchHistogram::layers() const {
 
     std::vector<Layer> all;
     std::vector<std::int64_t> rest = histogram_.counts;
-    for (const auto& [series, color] : std::views::zip(histogram_.series, colorIndexes)) {
-        all.push_back({valueText(series.value.view()), style::seriesColor(color), series.counts});
-        std::ranges::transform(rest, series.counts, rest.begin(), std::minus());
+    for (const auto& [owner, color] : std::views::zip(colorOwners_, colorIndexes)) {
+        const auto series = std::ranges::find(histogram_.series, owner,
+                                              [](const auto& it) { return std::optional(it.value); });
+        if (series == histogram_.series.end()) continue;
+
+        all.push_back({valueText(series->value.view()), style::seriesColor(color), series->counts});
+        std::ranges::transform(rest, series->counts, rest.begin(), std::minus());
     }
 
     if (all.empty())

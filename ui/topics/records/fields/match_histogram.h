@@ -47,6 +47,8 @@ private:
     void paintTimes(QPainter& painter) const;
 
     profile::Histogram histogram_;
+    /// The value that each color stands for. A value keeps its color while the counts change.
+    std::array<std::optional<profile::Value>, profile::Histogram::max_series> colorOwners_;
     std::int64_t axisTop_ = 1;
     bool utc_ = false;
     std::optional<qreal> pointerX_;

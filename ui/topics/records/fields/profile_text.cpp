@@ -8,6 +8,8 @@
 #include <QDateTime>
 #include <QLocale>
 #include <QTimeZone>
+#include <numeric>
+#include <ranges>
 
 namespace ui {
 
@@ -190,14 +192,19 @@ QString coverageText(const ProfileReader::Progress& progress, bool isFiltered, b
     if (progress.isReading)
         parts << ProfileText::tr("so far, %1 read").arg(share);
     else if (!progress.isComplete)
-        parts << ProfileText::tr("incomplete: stopped at %1").arg(share);
+        parts << ProfileText::tr("incomplete: reading has stopped");
 
-    if (progress.isSample()) parts << ProfileText::tr("a sample of %1").arg(topicSizeText(progress.coverage));
+    if (progress.isSample())
+        parts << ProfileText::tr("sampled from %1").arg(topicSizeText(progress.coverage));
     if ((progress.isSample() || !progress.isComplete) && result.first_ms >= 0) {
         parts << ProfileText::tr("%1 to %2")
                      .arg(steppedTime(result.first_ms, profile::minute_ms, utc),
                           steppedTime(result.last_ms, profile::minute_ms, utc));
     }
+
+    const std::vector<std::int64_t>& bars = result.histogram.counts;
+    if (const qint64 untimed = result.matches - std::reduce(bars.begin(), bars.end()); untimed > 0)
+        parts << ProfileText::tr("%1 without a timestamp").arg(format::number(untimed));
     return parts.join(u" · "_s);
 }
 

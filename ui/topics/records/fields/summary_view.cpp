@@ -8,6 +8,7 @@
 #include "ui/topics/records/fields/profile_text.h"
 
 #include <QStackedWidget>
+#include <ranges>
 
 namespace ui {
 

@@ -43,19 +43,18 @@ TopicOverview::TopicOverview(ClusterContext& cluster, TopicViewSettings& setting
     fieldsPanel_ = new FieldsPanel(this);
     fieldsPanel_->setFixedWidth(fontMetrics().averageCharWidth() * fieldsPanelCharacters);
 
-    auto* column = new QVBoxLayout;
-    column->setSpacing(4);
-    column->addWidget(matches_ = buildMatches());
-    column->addWidget(problem_ = withName(new Banner(this), "overviewProblem"));
-    column->addLayout(buildSwitch());
-    column->addWidget(records_, 1);
-    column->addWidget(summary_ = new SummaryView(this), 1);
-
     QHBoxLayout* row = beginRow(this, 12);
     row->setContentsMargins(0, 4, 0, 0);
     row->setSizeConstraint(QLayout::SetNoConstraint);
     row->addWidget(fieldsPanel_);
+
+    auto* column = new QVBoxLayout;
     row->addLayout(column, 1);
+    column->setSpacing(4);
+    column->addWidget(matches_ = buildMatches());
+    column->addWidget(switch_ = buildSwitch());
+    column->addWidget(records_, 1);
+    column->addWidget(summary_ = new SummaryView(this), 1);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
 
     connectFields();
@@ -106,7 +105,7 @@ QWidget* TopicOverview::buildMatches() {
     return matches;
 }
 
-QLayout* TopicOverview::buildSwitch() {
+QWidget* TopicOverview::buildSwitch() {
     const auto segment = [this](const QString& text, const char* name, std::function<void()> pressed) {
         QPushButton* button = makeButton(text, name, this, std::move(pressed));
         button->setCheckable(true);
@@ -122,7 +121,12 @@ QLayout* TopicOverview::buildSwitch() {
     showSummary_->setToolTip(tr("Count the matches by fields and time"));
     chips_ = new SummaryChips(this);
     connect(chips_, &SummaryChips::queryEdited, this, [this](const profile::SummaryQuery& query) {
-        edit([&](OverviewState& it) { it.summary = query; });
+        edit([&](OverviewState& it) {
+            if (std::ranges::contains(it.summary.by, it.splitBy) &&
+                !std::ranges::contains(query.by, it.splitBy))
+                it.splitBy.clear();
+            it.summary = query;
+        });
     });
 
     showFields_ = makeLinkButton({}, "showFields", this, [this] {
@@ -130,15 +134,15 @@ QLayout* TopicOverview::buildSwitch() {
         arrange();
     });
 
-    auto* row = new QHBoxLayout;
-    row->setSpacing(4);
+    auto* bar = new QWidget(this);
+    QHBoxLayout* row = beginRow(bar, 4);
     row->addWidget(showRecords_, 0, Qt::AlignTop);
     row->addWidget(showSummary_, 0, Qt::AlignTop);
     row->addSpacing(8);
     row->addWidget(chips_, 100);
     row->addStretch(1);
     row->addWidget(showFields_, 0, Qt::AlignTop);
-    return row;
+    return bar;
 }
 
 void TopicOverview::connectFields() {
@@ -316,12 +320,6 @@ void TopicOverview::refresh() {
     const auto groupedBy = state_.showsSummary ? state_.summary.by : std::vector<std::string>();
     fieldsPanel_->showResult(fields_, {settings_.columns(), groupedBy, settings_.isUtc()}, note);
 
-    // Without any figures, the table or the summary names the cause.
-    QStringList problems = progress.omissions;
-    if (!progress.failure.isEmpty() && progress.result)
-        problems.prepend(tr("The figures are incomplete. %1").arg(progress.failure));
-    problem_->setProblem(problems.join(u' '));
-
     refreshMatches();
     chips_->setQuery(state_.summary, fields_);
     if (state_.showsSummary) summary_->showSummary(reader_, state_.summary, settings_.isUtc());
@@ -381,6 +379,7 @@ void TopicOverview::arrange() {
 
     const bool isShort = lines < (neighbour == Neighbour::below ? 2 : 1) * linesForCount;
     matches_->setVisible(!isShort || state_.showsSummary);
+    switch_->setVisible(!isShort || neighbour != Neighbour::below);
     histogram_->setVisible(lines >= linesForHistogram && !isCrowded);
     split_->setVisible(!histogram_->isHidden());
 
@@ -389,6 +388,13 @@ void TopicOverview::arrange() {
     records_->setVisible(!state_.showsSummary);
     chips_->setVisible(state_.showsSummary);
     summary_->setVisible(state_.showsSummary);
+}
+
+QStringList TopicOverview::problems() const {
+    // Without any figures, the line of the count names the cause.
+    const ProfileReader::Progress& progress = reader_.progress();
+    return progress.result && !progress.failure.isEmpty() ? QStringList{progress.failure} + progress.omissions
+                                                          : progress.omissions;
 }
 
 bool TopicOverview::hasSummaryRows() const {

@@ -13,7 +13,6 @@ class QPushButton;
 
 namespace ui {
 
-class Banner;
 class FieldsPanel;
 class MatchHistogram;
 class SummaryChips;
@@ -44,6 +43,8 @@ public:
     /// What shares the room of the table. The fields fold away for it, unless the user has asked for them.
     enum class Neighbour { none, detail, producePanel, below };
     void setNeighbour(Neighbour neighbour);
+    /// Why the figures may lack records.
+    QStringList problems() const;
     bool hasSummaryRows() const;
     void exportSummary();
 
@@ -67,7 +68,7 @@ protected:
 
 private:
     QWidget* buildMatches();
-    QLayout* buildSwitch();
+    QWidget* buildSwitch();
     void connectFields();
     void edit(const std::function<void(OverviewState&)>& change);
     void toggleGroup(const std::string& path);
@@ -107,7 +108,7 @@ private:
     QLabel *matchCount_ = nullptr, *coverage_ = nullptr;
     QPushButton *undecodable_ = nullptr, *readAll_ = nullptr, *allTimes_ = nullptr, *split_ = nullptr;
     MatchHistogram* histogram_ = nullptr;
-    Banner* problem_ = nullptr;
+    QWidget* switch_ = nullptr;
     QPushButton *showFields_ = nullptr, *showRecords_ = nullptr, *showSummary_ = nullptr;
     SummaryChips* chips_ = nullptr;
     SummaryView* summary_ = nullptr;
