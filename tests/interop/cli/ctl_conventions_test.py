@@ -38,7 +38,7 @@ class Spellings(CtlTest):
             self.assertTrue(examples, section)
             for example in examples:
                 args = example.split(' -- ')[0].rstrip(') ').split()
-                args += ['x'] if args[-1] in ('--where', '--format', '--topic', '--key', '-e') else []
+                args += ['x'] if args[-1] in ('--where', '--by', '--format', '--topic', '--key', '-e') else []
                 self.assertIn(
                     'unknown option --the-end', self.ctl('', *args, '--the-end', code=2).stderr, example
                 )

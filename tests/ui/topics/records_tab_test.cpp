@@ -378,6 +378,7 @@ private slots:
         old.timestamp_ms = 1;
         fresh.timestamp_ms = ui::wallMs();
         RecordsTabFixture tab({fresh});
+        tab.tab.resize(1600, 700);
 
         const auto shown = [&](int row) {
             return tab.tab.model().index(row, ui::RecordsModel::time).data().toString();
@@ -732,7 +733,7 @@ private slots:
     void a_note_does_not_crowd_out_the_values_of_a_narrow_tree() {
         RecordsTabFixture tab({rig::record(0, 1, "k", R"({"id":9007199254740993})")});
         const auto* tree = tab.tab.detail().valueView().findChild<QTreeView*>();
-        tab.tab.resize(1600, 700);
+        tab.tab.resize(2000, 700);
         QTRY_VERIFY(tree->isVisible() && tree->columnWidth(ui::JsonModel::noteColumn) > 0);
 
         tab.tab.resize(430, 520);

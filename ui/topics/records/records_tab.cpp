@@ -260,8 +260,9 @@ void RecordsTab::addKeys() {
 
     add(u"Ctrl+E"_s, [this] { editSelected(); });
     add(u"Esc"_s, [this] {
-        const bool isReading =
-            reader_.isScanning() || overview_->isReading() || tailState() != TailState::off;
+        // Closing a record must not end a long count.
+        const bool isCounting = overview_->isReading() && !detail_->isVisible();
+        const bool isReading = reader_.isScanning() || isCounting || tailState() != TailState::off;
         isReading ? stop() : closeDetail();
     });
     add(u"Alt+PgDown"_s, [this] { reader_.nextPage(); });
@@ -340,8 +341,8 @@ void RecordsTab::start(TailState wantedTail) {
 }
 
 void RecordsTab::stop() {
-    reader_.stop();
     overview_->stop();
+    reader_.stop();
 }
 
 void RecordsTab::showTable() {
