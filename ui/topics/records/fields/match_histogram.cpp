@@ -70,8 +70,11 @@ QRectF MatchHistogram::plotArea() const {
 }
 
 QRectF MatchHistogram::barArea(std::size_t bar) const {
+    return barArea(bar, plotArea());
+}
+
+QRectF MatchHistogram::barArea(std::size_t bar, const QRectF& plot) const {
     constexpr std::size_t minSlots = 30; // A few bars would otherwise be as wide as the chart.
-    const QRectF plot = plotArea();
     const qreal width = plot.width() / static_cast<qreal>(std::max(histogram_.bars.size(), minSlots));
     return {plot.left() + width * static_cast<qreal>(bar), plot.top(), width, plot.height()};
 }
@@ -132,7 +135,7 @@ void MatchHistogram::paintEvent(QPaintEvent*) {
     const std::vector<Layer> shown = layers();
     const auto pointed = pointerX_ ? std::optional(histogram_.bars[barAt(*pointerX_)]) : std::nullopt;
     for (std::size_t bar = 0; bar < histogram_.bars.size(); ++bar) {
-        const QRectF area = barArea(bar);
+        const QRectF area = barArea(bar, plot);
         const qint64 ms = histogram_.bars[bar].from_ms;
         const auto other = pressedBar_ ? pressedBar_ : pointed;
         if (pointed && ms >= std::min(pointed->from_ms, other->from_ms) &&
@@ -180,12 +183,12 @@ void MatchHistogram::paintTimes(QPainter& painter) const {
     const qint64 precisionMs = showsDays ? profile::day_ms : stepMs();
 
     painter.setPen(style::colors().textMuted);
+    const QRectF plot = plotArea();
     qreal freeFrom = 0;
     for (std::size_t bar = 0; bar < bars.size(); ++bar) {
-        const qreal left = barArea(bar).left();
+        const qreal left = barArea(bar, plot).left();
         if (left < freeFrom) continue;
-        const bool startsDay = !format::sameDay(bars[bar].from_ms - 1, bars[bar].from_ms, utc_);
-        if (showsDays && !startsDay) continue;
+        if (showsDays && format::sameDay(bars[bar].from_ms - 1, bars[bar].from_ms, utc_)) continue;
 
         const QString label = steppedTime(bars[bar].from_ms, precisionMs, utc_);
         if (left + metrics.horizontalAdvance(label) > width()) return;

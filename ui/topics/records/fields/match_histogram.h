@@ -41,6 +41,7 @@ private:
     /// The series, and then the other matches.
     std::vector<Layer> layers() const;
     QRectF plotArea() const;
+    QRectF barArea(std::size_t bar, const QRectF& plot) const;
     std::size_t barAt(qreal x) const;
     qint64 stepMs() const;
     void paintLegend(QPainter& painter, const std::vector<Layer>& shown) const;
