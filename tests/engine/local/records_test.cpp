@@ -142,12 +142,15 @@ private slots:
 
         VERIFY_HOLDS(watch.ask(api::ControlLoadGenerator{writer().id, api::LoadGeneratorAction::stop}),
                      api::Done);
-        QVERIFY(watch.wait_for([&] {
-            return api::has_ended(writer().state) && watch.topics["orders"].records > writer().acknowledged;
-        }));
+        QVERIFY(watch.wait_for([&] { return api::has_ended(writer().state); }));
 
-        const auto response = watch.ask(api::ProfileTopic{{"orders"}}).get<api::ProfileResponse>();
-        QCOMPARE(response.result->records, writer().acknowledged);
+        // The last commit is acknowledged before its markers are written.
+        const auto profile = [&] {
+            return watch.ask(api::ProfileTopic{{"orders"}}).get<api::ProfileResponse>();
+        };
+        QTRY_COMPARE(profile().result->records, writer().acknowledged);
+
+        const auto response = profile();
         QCOMPARE_GT(response.coverage.records, response.result->records);
         QCOMPARE(response.coverage.unread, 0);
     }

@@ -48,7 +48,8 @@ void run_in_parallel(boost::asio::thread_pool& helpers, std::size_t threads, std
     }
 
     take_tasks();
-    done->wait();
+    // ThreadSanitizer sees try_wait(), but not the loads that wait() makes inside libstdc++.
+    while (!done->try_wait()) done->wait();
 }
 
 } // namespace
