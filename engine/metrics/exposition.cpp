@@ -315,7 +315,8 @@ std::string jmx_exposition(const MetricsAggregator& aggregator, const api::Broke
     expose_cluster(out, for_cluster ? aggregator.snapshot() : empty_snapshot);
 
     for (const auto& [series, value] : aggregator.points()) {
-        if (!for_cluster || series.group.empty()) continue;
+        // MSK has no metrics of a whole group, and they would falsify a sum over this family.
+        if (!for_cluster || series.group.empty() || series.topic.empty()) continue;
 
         std::string labels = name_label(series.metric) + ',' + label("groupId", series.group) + ',' +
                              label("topic", series.topic);

@@ -32,6 +32,10 @@ bool is_internal_series(const api::Series& series, const api::Selection& what) {
            (api::is_internal_topic(series.topic) || api::is_internal_group(series.group));
 }
 
+bool is_of_topic_or_group(const api::Series& series) {
+    return !series.topic.empty() || !series.group.empty();
+}
+
 /// The dimensions and the AZ of one series of a response.
 using ResponseKey = std::pair<api::Series, std::optional<std::string>>;
 
@@ -128,14 +132,14 @@ void SeriesStore::write(const Rows& rows, Flush scope) {
     // A metric is written completely or not at all, so that no reader sums only a part of its series.
     std::set<std::string_view> changing_metrics;
     for (const auto& [series, filling] : rows.series) {
-        if (skips_idle && !filling.is_constant && !series.topic.empty()) {
+        if (skips_idle && !filling.is_constant && is_of_topic_or_group(series)) {
             changing_metrics.insert(series.metric);
         }
     }
 
     auto next_id = ids_.begin(); // Both maps have the same order.
     for (const auto& [series, filling] : rows.series) {
-        if (skips_idle && !series.topic.empty() && !changing_metrics.contains(series.metric)) continue;
+        if (skips_idle && is_of_topic_or_group(series) && !changing_metrics.contains(series.metric)) continue;
 
         const auto cached = ids_.try_emplace(next_id, series);
         next_id = std::next(cached);
@@ -227,7 +231,21 @@ SeriesStore::Aggregate SeriesStore::aggregate_by_step(std::size_t tier,
 
     std::vector<metrics::Tally> all(static_cast<std::size_t>((until - from) / steps[tier] + 1)), own;
     const auto is_sampled = [](const metrics::Tally& tally) { return tally.count > 0; };
-    std::map<std::ptrdiff_t, std::set<std::int32_t>> brokers_by_sampled_steps;
+
+    // Looks back a day, in whole minutes.
+    const auto has_earlier_samples = [&](const api::Series& series, std::int64_t id) {
+        bool found = false;
+        each_run(steps.size() - 1, series, id, from - retention_s[1], from,
+                 [&](std::int64_t time, const Run&) { found |= time + steps.back() <= from; });
+        return found;
+    };
+
+    struct Coverage {
+        std::int32_t broker;
+        std::ptrdiff_t first_step, sampled_steps;
+    };
+    std::vector<Coverage> coverages;
+
     for (const auto& [series, id] : parts) {
         own.assign(all.size(), {});
         each_run(tier, series, id, std::max(from, oldest), until, [&](std::int64_t time, const Run& run) {
@@ -240,11 +258,21 @@ SeriesStore::Aggregate SeriesStore::aggregate_by_step(std::size_t tier,
         });
 
         for (std::size_t i = 0; i < all.size(); ++i) all[i] = combine(how, all[i], own[i]);
-        brokers_by_sampled_steps[std::ranges::count_if(own, is_sampled)].insert(series.broker);
+        if (series != api::Series{series.metric, series.broker}) continue;
+
+        // A broker that was added lacks nothing before its first sample.
+        const std::ptrdiff_t first_step = std::ranges::find_if(own, is_sampled) - own.begin();
+        const bool was_added = first_step > 0 && !has_earlier_samples(series, id);
+        coverages.push_back(
+            {series.broker, was_added ? first_step : 0, std::ranges::count_if(own, is_sampled)});
     }
 
-    const std::ptrdiff_t sampled_steps = std::ranges::count_if(all, is_sampled);
-    return {std::move(all), std::move(brokers_by_sampled_steps[sampled_steps])};
+    std::set<std::int32_t> complete_brokers;
+    for (const auto& [broker, first_step, sampled_steps] : coverages) {
+        if (sampled_steps == std::count_if(all.begin() + first_step, all.end(), is_sampled))
+            complete_brokers.insert(broker);
+    }
+    return {std::move(all), std::move(complete_brokers)};
 }
 
 api::SeriesResponse SeriesStore::read(const api::ReadSeries& request, std::int64_t now) {

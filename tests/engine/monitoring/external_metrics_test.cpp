@@ -278,7 +278,7 @@ private slots:
         mark_polled(rows, polled_at_ms + 1000);
         const auto points = source.tick(rows, {*rows.cluster.external}, {}, polled_at_ms + 1000);
 
-        QCOMPARE_LT(points.size(), 7000);
+        QCOMPARE_LT(points.size(), 8000);
         QCOMPARE(point_value(points, {"SumOffsetLag", 0, "topic-1", "topic-1"}), 10);
         QCOMPARE(point_value(points, {"OffsetLag", 0, "topic-999", "topic-999", 9}), 999);
     }

@@ -223,6 +223,28 @@ private slots:
         QCOMPARE(store.read(request, midnight).unsampled_brokers, std::vector{3});
     }
 
+    void a_broker_is_unsampled_in_a_gap_but_not_before_it_was_added() {
+        monitoring::Database database({});
+        monitoring::SeriesStore store(database, {});
+        const std::string metric = "BytesInPerSec";
+
+        // Broker 2 is down as the range begins, broker 3 is added, and broker 4 is added and then fails.
+        for (int second = 0; second <= 600; ++second) {
+            std::vector<api::Point> points{{{metric, 1}, 10}};
+            if (second < 200 || second > 400) points.push_back({{metric, 2}, 10});
+            if (second > 400) points.push_back({{metric, 3}, 10});
+            if (second > 400 && second < 500) points.push_back({{metric, 4}, 10});
+            store.add(midnight + second, points);
+        }
+
+        api::ReadSeries request{{metric}, midnight + 600};
+        request.az_of_broker = {{1, "a"}, {2, "a"}, {3, "a"}, {4, "a"}};
+        QCOMPARE(store.read(request, midnight + 600).unsampled_brokers, (std::vector{2, 4}));
+
+        request.until_s = midnight + 100;
+        VERIFY_EMPTY(store.read(request, midnight + 600).unsampled_brokers);
+    }
+
     void an_az_has_the_sum_of_rates_and_the_worst_of_times_and_shares() {
         const std::pair<std::string, double> cases[] = {{"BytesInPerSec", 40},
                                                         {"ProduceTotalTimeMsP99", 30},
