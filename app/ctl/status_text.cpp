@@ -239,13 +239,11 @@ std::string quorum_text(const api::RowStore& rows) {
     return out.empty() ? out : "Quorum\n" + out;
 }
 
-std::string data_age_text(const api::ExternalRow& external, std::int64_t now_ms) {
-    std::vector<std::string> ages, unsupported;
+std::string unavailable_data_text(const api::ExternalRow& external) {
+    std::vector<std::string> unsupported;
     std::string unavailable;
 
     for (const auto& [kind, data] : external.data) {
-        const double age = std::max(0.0, static_cast<double>(now_ms - data.observed_ms) / 1000);
-        if (data.observed_ms > 0) ages.push_back(fmt::format("{} {:.1f} s", enum_words(kind), age));
         if (data.availability == api::Availability::unsupported)
             unsupported.push_back(enum_words(kind));
         else if (data.availability != api::Availability::available)
@@ -254,11 +252,11 @@ std::string data_age_text(const api::ExternalRow& external, std::int64_t now_ms)
 
     if (!unsupported.empty())
         unavailable += fmt::format("Not supported by this cluster: {}\n", fmt::join(unsupported, ", "));
-    return fmt::format("Data age: {}\n{}", fmt::join(ages, ", "), unavailable);
+    return unavailable;
 }
 
 /// An external cluster has racks instead of subnets, and no faults, listeners or certificates to show.
-std::string external_status_text(const ClusterStatus& status, bool lists_partitions, std::int64_t now_ms) {
+std::string external_status_text(const ClusterStatus& status, bool lists_partitions) {
     const api::ClusterRow& cluster = status.rows.cluster;
     const api::ExternalRow& external = *cluster.external;
 
@@ -270,7 +268,7 @@ std::string external_status_text(const ClusterStatus& status, bool lists_partiti
     out += online_brokers_text(status) + '\n' + counts_text(status);
 
     if (lists_partitions) out += partitions_text(status.rows);
-    return out + data_age_text(external, now_ms);
+    return out + unavailable_data_text(external);
 }
 
 std::string service_text(const api::ServiceStatus& service) {
@@ -360,11 +358,10 @@ std::string health_line(const api::RowStore& rows) {
     return printable(line);
 }
 
-std::string status_text(const api::RowStore& rows, const HealthReport& report, bool lists_partitions,
-                        std::int64_t now_ms) {
+std::string status_text(const api::RowStore& rows, const HealthReport& report, bool lists_partitions) {
     const ClusterStatus status{rows, report.problems, report.summary};
     const api::ClusterRow& cluster = rows.cluster;
-    if (cluster.external) return external_status_text(status, lists_partitions, now_ms);
+    if (cluster.external) return external_status_text(status, lists_partitions);
 
     std::string state = enum_words(cluster.state);
     if (cluster.state == api::ClusterState::running) state += ", " + verdict_words(status.summary.verdict);

@@ -6,9 +6,7 @@
 
 namespace ctl {
 
-/// The ages of an external cluster's data are as of `now_ms`.
-std::string status_text(const api::RowStore& rows, const HealthReport& report, bool lists_partitions,
-                        std::int64_t now_ms);
+std::string status_text(const api::RowStore& rows, const HealthReport& report, bool lists_partitions);
 /// The table of `broker list`.
 std::string brokers_text(const api::RowStore& rows);
 /// The verdict, the failed brokers and the alarms in one line.

@@ -83,7 +83,7 @@ void print_status(const Invocation& call, const api::RowStore& rows, const Healt
     const std::int64_t now_ms = base::SystemClock().wall_ms();
     const bool lists_partitions = call.has("--partitions");
     if (!call.wants_json())
-        return print(status_text(rows, report, lists_partitions, now_ms) + health_report_text(report, rows));
+        return print(status_text(rows, report, lists_partitions) + health_report_text(report, rows));
 
     boost::json::object status = local::status_json(rows, lists_partitions, now_ms);
     add_health_json(status, report, rows);

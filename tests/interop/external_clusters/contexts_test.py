@@ -344,12 +344,12 @@ class WithCluster(ContextTest):
         self.ctl('context use local')
         self.assertNotIn('external', self.json('status'))
 
-    def test_status_shows_racks_the_quorum_and_the_age_of_the_data(self):
+    def test_status_shows_racks_and_the_quorum_and_its_json_has_the_age_of_the_data(self):
         self.add()
         self.assertRegex(
             self.ctl('status --context remote').stdout,
             r'(?s)^remote .*SCRAM-SHA-512.*read-only\nApplications: OK\n'
-            r'Access: unknown.*\nRack a\n  broker 1 .*Quorum.*leader.*3 of 3 brokers.*Data age: metadata',
+            r'Access: unknown.*\nRack a\n  broker 1 .*Quorum.*leader.*3 of 3 brokers',
         )
         status = self.json('status --context remote')
         self.assertEqual([broker['az'] for broker in status['brokers']], ['a', 'b', 'c'])
