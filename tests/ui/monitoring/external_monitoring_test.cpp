@@ -46,8 +46,7 @@ class ExternalMonitoringTest : public QObject {
 private slots:
     void an_empty_chart_says_why_its_metric_is_missing() {
         ExternalMonitoringFixture f(u"dashboards"_s);
-        TRY_VERIFY_CONTAINS(f.emptyReasonOf(u"Consumer lag: time to catch up"_s),
-                            u"GROUP_AUTHORIZATION_FAILED"_s);
+        TRY_VERIFY_CONTAINS(f.emptyReasonOf(u"Consumer lag"_s), u"GROUP_AUTHORIZATION_FAILED"_s);
         QTRY_COMPARE(f.emptyReasonOf(u"Records in"_s), u"No data in this time range."_s);
 
         ui::saveDashboard({"mine", {{"Bytes out", {"BytesOutPerSec"}}}});

@@ -102,7 +102,8 @@ private slots:
         QTest::keyClick(charts[0], Qt::Key_Left);
         QCOMPARE(charts[5]->crosshair().value_or(0), charts[0]->content().from + 295);
 
-        for (const ui::TimeChart* chart : charts) QVERIFY(!chart->content().hasLegend);
+        for (const ui::TimeChart* chart : charts)
+            QCOMPARE(chart->content().hasLegend, chart->title() == "Consumer lag"_L1);
         for (const QString& alone : {u"AZ b"_s, QString()}) {
             rig::button(*f.boards().findChild<ui::ChartLegend*>(), u"AZ b"_s)->click();
             QCOMPARE(charts[0]->isolated(), alone);
@@ -180,7 +181,7 @@ private slots:
     void the_current_value_covers_all_series_and_is_unknown_without_samples() {
         const double gap = std::nan("");
         const auto textOf = [](const char* metric, const api::SeriesResponse& response) {
-            return ui::currentValueText(*metrics::find_metric(metric), response, false).simplified();
+            return ui::currentValueText({{metric}}, response, {}).simplified();
         };
         api::SeriesResponse response{.timeseries = {{{}, {10, 20}}, {{}, {0, 30}}, {{}, {20, gap}}}};
 

@@ -1,7 +1,9 @@
 #include "ui/core/charts/chart_content.h"
 
+#include "api/rows/internal.h"
 #include "metrics/broker_dimension.h"
 #include "metrics/catalogue.h"
+#include "metrics/tally.h"
 #include "planner/placement.h"
 #include "ui/core/models/metric_text.h"
 #include "ui/core/style/colors.h"
@@ -11,7 +13,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <numeric>
 #include <set>
 
 namespace ui {
@@ -21,6 +22,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::size_t maxReadableLines = 6;
+constexpr int currentValueSeconds = 5;
 
 struct ChartContent {
     Q_DECLARE_TR_FUNCTIONS(ui::ChartContent)
@@ -56,11 +58,12 @@ QString azAggregationText(metrics::Aggregation how) {
                                                 : ChartContent::tr("Lowest broker of each AZ");
 }
 
-/// Whether other pages show a smaller number, because they count internal topics separately.
+/// Whether other pages show a smaller number, because they omit internal topics or count them separately.
 bool countsInternalTopics(const api::Selection& what) {
     const std::string& name = what.metric;
     const bool isOfTopics = name.find("Partition") != name.npos || name == "LeaderCount" ||
-                            name == "GlobalTopicCount" || name == "LogSizeBytes";
+                            name == "GlobalTopicCount" || name == "LogSizeBytes" || name == "BytesInPerSec" ||
+                            name == "MessagesInPerSec";
     return isOfTopics && what.topic.empty() && what.by != api::Dimension::topic;
 }
 
@@ -81,6 +84,10 @@ QString chartCaption(const api::Selection& what, const api::SeriesResponse& resp
     if (countsInternalTopics(what)) parts << ChartContent::tr("Includes internal topics");
     if (what.metric == "LogSizeBytes") parts << ChartContent::tr("All replicas");
     if (what.metric == "BytesOutPerSec" && isExternal) parts << ChartContent::tr("Includes your browsing");
+    if (what.metric == "MessagesInPerSec" && isExternal)
+        parts << ChartContent::tr("Includes transaction markers");
+    if (what.metric.ends_with("OffsetLag")) parts << ChartContent::tr("Only partitions with a commit");
+    if (what.metric == "GroupCatchUpTime") parts << ChartContent::tr("A gap means never or unknown");
     return parts.join(u" · "_s);
 }
 
@@ -88,11 +95,6 @@ QStringList chartNotes(const api::ReadSeries& request, const api::SeriesResponse
     const metrics::Metric& metric = *metrics::find_metric(request.what.metric);
     QStringList notes;
 
-    if (response.step_s > 1) {
-        notes << ChartContent::tr("%1 over %2")
-                     .arg(statisticLabels().value(static_cast<int>(request.statistic)),
-                          format::durationMs(qint64{1000} * response.step_s));
-    }
     if (response.timeseries.back().az) notes << azAggregationText(metric.fold());
     if (request.what.by != api::Dimension::none) return notes;
 
@@ -104,20 +106,64 @@ QStringList chartNotes(const api::ReadSeries& request, const api::SeriesResponse
     return notes;
 }
 
-/// One value for each step in which any series has one.
-std::vector<double> foldedChartSteps(metrics::Aggregation how, const std::vector<api::TimeSeries>& lines) {
-    std::vector<double> totals;
-    for (const api::TimeSeries& line : lines) {
-        totals.resize(line.values.size(), std::nan(""));
-        for (std::size_t i = 0; i < totals.size(); ++i) {
-            const double value = line.values[i];
-            if (!std::isnan(value))
-                totals[i] = std::isnan(totals[i]) ? value : metrics::fold(how, totals[i], value);
-        }
+/// The value of each series, or NaN if it has none.
+std::vector<double> currentLineValues(const api::ReadSeries& request, const api::SeriesResponse& current) {
+    const metrics::Metric& metric = *metrics::find_metric(request.what.metric);
+    const bool isRate =
+        metric.unit == metrics::Unit::per_second || metric.unit == metrics::Unit::bytes_per_second;
+
+    std::set<std::size_t> sampledSteps;
+    for (const api::TimeSeries& line : current.timeseries) {
+        for (std::size_t step = 0; step < line.values.size(); ++step)
+            if (!std::isnan(line.values[step])) sampledSteps.insert(step);
     }
 
-    std::erase_if(totals, [](double total) { return std::isnan(total); });
-    return totals;
+    const auto valueOf = [&](const api::TimeSeries& line) {
+        metrics::Tally samples;
+        double latest = metrics::no_value;
+        for (const double value : line.values)
+            if (!std::isnan(value)) samples.add(latest = value);
+
+        if (samples.count == 0) return metrics::no_value;
+        if (isRate) return samples.sum / static_cast<double>(sampledSteps.size());
+        // The terms of a sum must be from one moment: a leader that has moved would count twice.
+        if (metric.fold() == metrics::Aggregation::sum) return line.values[*sampledSteps.rbegin()];
+        return request.statistic == api::Statistic::maximum ? samples.maximum : latest;
+    };
+
+    std::vector<double> values;
+    std::ranges::transform(current.timeseries, std::back_inserter(values), valueOf);
+    return values;
+}
+
+/// The last step is still filling. A short one is replaced, because its few samples make a rate jump. A long
+/// one stays, because it may hold a peak.
+void endAtCurrentValues(const api::ReadSeries& request, api::SeriesResponse& response,
+                        const api::SeriesResponse& current) {
+    const std::vector<double> values = currentLineValues(request, current);
+
+    for (api::TimeSeries& line : response.timeseries) {
+        if (response.step_s <= currentValueSeconds) line.values.pop_back();
+        line.values.push_back(std::nan(""));
+
+        for (std::size_t i = 0; i < values.size(); ++i) {
+            const api::TimeSeries& now = current.timeseries[i];
+            if (now.series == line.series && now.az == line.az) line.values.back() = values[i];
+        }
+    }
+}
+
+/// Whether a chart of every group's lag has fewer values than there are groups with commits.
+bool lacksGroupLag(const api::ReadSeries& request, const std::vector<double>& values,
+                   const api::RowStore& rows) {
+    const api::Selection& what = request.what;
+    if (what.metric != "GroupLag" || what.by != api::Dimension::group || !what.group.empty()) return false;
+
+    const auto groups = std::ranges::count_if(rows.groups, [&](const auto& entry) {
+        const api::GroupRow& group = entry.second;
+        return !group.offsets.empty() && !(request.omit_internal && api::is_internal_group(group.id));
+    });
+    return std::ranges::count_if(values, [](double value) { return !std::isnan(value); }) < groups;
 }
 
 } // namespace
@@ -129,26 +175,34 @@ int chartStep(int span) {
     return 43'200;
 }
 
+bool hasCurrentValue(const api::Selection& what) {
+    // Partitions without a commit have no series, and neither has a group that never catches up. Groups that
+    // read the same topic would count its records twice.
+    const bool needsOneGroup = what.metric == "GroupCatchUpTime" || what.metric == "GroupWrittenPerSec";
+    return what.by != api::Dimension::partition && !(needsOneGroup && what.group.empty());
+}
+
 api::ReadSeries currentValueRequest(api::ReadSeries ofChart) {
-    ofChart.span_s = 4; // With both ends, these are five samples.
+    ofChart.span_s = currentValueSeconds - 1; // Both ends have a sample.
     ofChart.step_s = 1;
     ofChart.statistic = api::Statistic::average;
     ofChart.limit = api::ReadSeries::max_limit;
     return ofChart;
 }
 
-QString currentValueText(const metrics::Metric& metric, const api::SeriesResponse& response,
-                         bool isExternal) {
-    const std::vector<double> totals = foldedChartSteps(metric.fold(), response.timeseries);
-    if (totals.empty()) return format::none;
+QString currentValueText(const api::ReadSeries& request, const api::SeriesResponse& current,
+                         const api::RowStore& rows) {
+    const metrics::Metric& metric = *metrics::find_metric(request.what.metric);
+    const std::vector<double> values = currentLineValues(request, current);
 
-    const bool isRate =
-        metric.unit == metrics::Unit::per_second || metric.unit == metrics::Unit::bytes_per_second;
-    const double average = std::reduce(totals.begin(), totals.end()) / static_cast<double>(totals.size());
-    const QString text = metricText(metric.unit, isRate ? average : totals.back());
+    double total = std::nan("");
+    for (const double value : values) total = metrics::fold(metric.fold(), total, value);
+    if (std::isnan(total)) return format::none;
 
     // A local broker without samples is down. An external one may only have failed to report.
-    const bool lacksSeries = response.more > 0 || (isExternal && !response.unsampled_brokers.empty());
+    const bool lacksBroker = rows.cluster.external && !current.unsampled_brokers.empty();
+    const bool lacksSeries = current.more > 0 || lacksBroker || lacksGroupLag(request, values, rows);
+    const QString text = metricText(metric.unit, total);
     return lacksSeries && metric.fold() == metrics::Aggregation::sum ? QString(u"≥ "_s + text) : text;
 }
 
@@ -177,9 +231,22 @@ void applyBrokerView(api::ReadSeries& request, BrokerView view, const api::RowSt
     }
 }
 
-TimeChart::Content chartContent(const api::ReadSeries& request, const api::SeriesResponse& response,
-                                const api::RowStore& rows) {
+TimeChart::Content chartContent(const api::ReadSeries& request, api::SeriesResponse response,
+                                const api::RowStore& rows, const api::SeriesResponse* current) {
     TimeChart::Content content{.from = response.from_s, .step = response.step_s, .more = response.more};
+    if (request.statistic == api::Statistic::sum && response.step_s > 1) {
+        // The last step is still filling, so its sum would look like a drop.
+        for (api::TimeSeries& line : response.timeseries) line.values.back() = std::nan("");
+    } else if (current && !current->timeseries.empty()) {
+        endAtCurrentValues(request, response, *current);
+        content.currentTime = current->from_s + currentValueSeconds - 1;
+    }
+
+    if (response.step_s > 1) {
+        content.stepNote = ChartContent::tr("%1 over %2")
+                               .arg(statisticLabels().value(static_cast<int>(request.statistic)),
+                                    format::durationMs(qint64{1000} * response.step_s));
+    }
     content.caption = chartCaption(request.what, response, rows.cluster.external.has_value());
     content.notes = chartNotes(request, response);
     content.hasLegend = request.what.by != api::Dimension::none;
@@ -198,10 +265,6 @@ TimeChart::Content chartContent(const api::ReadSeries& request, const api::Serie
             return std::pair(!std::isnan(line.values.back()), metrics::series_rank(metric, line.values));
         });
     }
-
-    // The last step is still filling, so its sum would look like a drop.
-    if (request.statistic == api::Statistic::sum && response.step_s > 1)
-        for (TimeChart::TimeSeries& line : content.timeseries) line.values.back() = std::nan("");
 
     return content;
 }

@@ -23,15 +23,20 @@ void applyBrokerView(api::ReadSeries& request, BrokerView view, const api::RowSt
 /// A round step that gives a range at most 90 points. Both are in seconds.
 int chartStep(int span);
 
+/// Whether the selected series add up to one figure that is true.
+bool hasCurrentValue(const api::Selection& what);
 /// Asks for the last seconds of all series of a chart, including those that it omits.
 api::ReadSeries currentValueRequest(api::ReadSeries ofChart);
-/// Aggregates the response into one figure: the average of a rate, or else the latest sample. A dash if it is
-/// unknown.
-QString currentValueText(const metrics::Metric& metric, const api::SeriesResponse& response, bool isExternal);
+/// Aggregates the response into one figure: the average of a rate, the peak of a time or percentage whose
+/// chart shows peaks, or else the latest sample. A dash if it is unknown, and a lower bound if it is a sum
+/// that lacks a broker or a group of `rows`.
+QString currentValueText(const api::ReadSeries& request, const api::SeriesResponse& current,
+                         const api::RowStore& rows);
 
 /// The content without faults. A line that may have any colour has -1.
+/// With `current`, the response to currentValueRequest(), each line ends at its current value.
 /// REQUIRES: the response has a series.
-TimeChart::Content chartContent(const api::ReadSeries& request, const api::SeriesResponse& response,
-                                const api::RowStore& rows);
+TimeChart::Content chartContent(const api::ReadSeries& request, api::SeriesResponse response,
+                                const api::RowStore& rows, const api::SeriesResponse* current = nullptr);
 
 } // namespace ui

@@ -42,6 +42,11 @@ void keepColours(TimeChart::Content& content, const TimeChart::Content& before) 
     }
 }
 
+api::SeriesResponse lastChartStep(api::SeriesResponse response) {
+    for (api::TimeSeries& line : response.timeseries) line.values = {line.values.back()};
+    return response;
+}
+
 } // namespace
 
 ChartSet::ChartSet(ClusterContext& cluster, QWidget& page, std::chrono::milliseconds pace)
@@ -67,11 +72,13 @@ TimeChart* ChartSet::add(const metrics::Chart& chart, QWidget* parent) {
                          : unit == percent                         ? 100
                          : unit == share                           ? 1
                                                                    : 2;
+    const double unitSeconds = unit == seconds ? 1 : unit == milliseconds ? 0.001 : 0;
     auto* widget = new TimeChart(
         qt(chart.title.empty() ? chart.what.metric : chart.title),
-        {[unit](double value) { return metricText(unit, value); }, least, unit == bytes}, parent);
+        {[unit](double value) { return metricText(unit, value); }, least, unit == bytes, unitSeconds},
+        parent);
 
-    widget->setValue(format::none);
+    if (hasCurrentValue(chart.what)) widget->setValue(format::none);
     widget->setToolTip(u"%1, %2\n%3"_s.arg(
         qt(metric.name), statisticLabels().value(static_cast<int>(chart.statistic)),
         qt(cluster_.isExternal() ? metrics::external_description(metric.name) : std::string(metric.about))));
@@ -146,7 +153,7 @@ void ChartSet::poll() {
 void ChartSet::pollChart(const Entry& entry) {
     TimeChart* widget = entry.widget;
     if (const QString why = awsUnavailableReason(entry.chart.what); !why.isEmpty()) {
-        widget->setValue(format::none);
+        if (!widget->value().isEmpty()) widget->setValue(format::none);
         return widget->setContent({.emptyReason = why});
     }
 
@@ -154,16 +161,25 @@ void ChartSet::pollChart(const Entry& entry) {
     request.omit_internal = !InternalItems::instance().areShown();
     applyBrokerView(request, brokerView_, cluster_.bridge().rows());
 
-    const metrics::Metric* metric = metrics::find_metric(request.what.metric);
-    if (!widget->value().isEmpty()) {
-        read(currentValueRequest(request), [this, widget, metric](Reply<api::SeriesResponse> reply) {
-            widget->setValue(reply ? currentValueText(*metric, *reply, cluster_.isExternal())
-                                   : QString(format::none));
-        });
-    }
+    // CloudWatch has nothing newer than the last step.
+    if (widget->value().isEmpty() || range_.asAws) return readLines(widget, request, std::nullopt);
 
-    read(request, [this, widget, request](Reply<api::SeriesResponse> reply) {
-        pendingUpdates_.emplace_back(widget, contentOf(request, reply));
+    read(currentValueRequest(request), [this, widget, request](Reply<api::SeriesResponse> reply) {
+        readLines(widget, request, reply ? *reply : api::SeriesResponse());
+    });
+}
+
+void ChartSet::readLines(TimeChart* widget, const api::ReadSeries& request,
+                         std::optional<api::SeriesResponse> current) {
+    read(request, [this, widget, request, current = std::move(current)](Reply<api::SeriesResponse> reply) {
+        if (!widget->value().isEmpty()) {
+            const api::RowStore& rows = cluster_.bridge().rows();
+            widget->setValue(reply
+                                 ? currentValueText(request, current ? *current : lastChartStep(*reply), rows)
+                                 : QString(format::none));
+        }
+
+        pendingUpdates_.emplace_back(widget, contentOf(request, reply, current ? &*current : nullptr));
         if (widget->content().timeseries.empty()) showNext(); // Fill a new chart immediately.
         nextUpdateTimer_.start(0ms);
     });
@@ -197,17 +213,19 @@ void ChartSet::showNext() {
     if (!pendingUpdates_.empty()) nextUpdateTimer_.start(20ms);
 }
 
-TimeChart::Content ChartSet::contentOf(const api::ReadSeries& request,
-                                       Reply<api::SeriesResponse> reply) const {
+TimeChart::Content ChartSet::contentOf(const api::ReadSeries& request, Reply<api::SeriesResponse> reply,
+                                       const api::SeriesResponse* current) const {
     const api::Selection& what = request.what;
     if (reply.failed()) return {.emptyReason = qt(reply.failure()->detail)};
 
     if (reply->timeseries.empty()) {
         const QString reason = missingMetricReason(cluster_.bridge().cluster(), what);
+        if (reason.isEmpty() && what.metric == "GroupCatchUpTime")
+            return {.emptyReason = tr("Never, or not known yet.")};
         return {.emptyReason = reason.isEmpty() ? tr("No data in this time range.") : reason};
     }
 
-    TimeChart::Content content = chartContent(request, *reply, cluster_.bridge().rows());
+    TimeChart::Content content = chartContent(request, *reply, cluster_.bridge().rows(), current);
 
     content.faults = faults_;
     if (!sharesLegend_ && !faults_.empty()) {

@@ -52,9 +52,12 @@ private:
     void poll();
     void showNext();
     QString awsUnavailableReason(const api::Selection& what) const;
-    TimeChart::Content contentOf(const api::ReadSeries& request, Reply<api::SeriesResponse> reply) const;
+    TimeChart::Content contentOf(const api::ReadSeries& request, Reply<api::SeriesResponse> reply,
+                                 const api::SeriesResponse* current) const;
     void read(const api::ReadSeries& request, std::function<void(Reply<api::SeriesResponse>)> then);
     void pollChart(const Entry& entry);
+    void readLines(TimeChart* widget, const api::ReadSeries& request,
+                   std::optional<api::SeriesResponse> current);
     int step() const;
 
     ClusterContext& cluster_;

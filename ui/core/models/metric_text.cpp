@@ -45,7 +45,8 @@ QString metricText(metrics::Unit unit, double value) {
     case milliseconds:
         return value < 1000 ? plain + format::thinSpace + u"ms"_s : metricText(seconds, value / 1000);
     case seconds:
-        return plain + format::thinSpace + u's';
+        return value < 60 ? plain + format::thinSpace + u's'
+                          : format::durationMs(qRound64(std::min(value, 1e12) * 1000));
     case count:
     case share:
         break;

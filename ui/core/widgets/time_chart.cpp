@@ -62,12 +62,28 @@ namespace {
 constexpr int chartInset = 12, legendGap = 14;
 
 /// Rounds up to 1, 2, 4, 6 or 8 times a power of ten.
-double roundedAxisMaximum(double value, bool binary) {
-    if (binary) return std::exp2(std::ceil(std::log2(value)));
+double roundedDecimal(double value) {
     const double power = std::pow(10, std::floor(std::log10(value)));
     for (const double times : {1, 2, 4, 6, 8})
         if (value <= times * power) return times * power;
     return 10 * power;
+}
+
+/// Rounds up so that the result and its half are whole numbers of one unit.
+double roundedSeconds(double seconds) {
+    constexpr double minute = 60, hour = 60 * minute, day = 24 * hour;
+    if (seconds <= minute) return roundedDecimal(seconds);
+
+    for (const double round : {2 * minute, 4 * minute, 10 * minute, 20 * minute, 40 * minute, hour, 2 * hour,
+                               4 * hour, 8 * hour, 12 * hour, day})
+        if (seconds <= round) return round;
+    return roundedDecimal(seconds / day) * day;
+}
+
+double roundedAxisMaximum(double value, const TimeChart::Scale& scale) {
+    if (scale.binary) return std::exp2(std::ceil(std::log2(value)));
+    if (scale.unitSeconds > 0) return roundedSeconds(value * scale.unitSeconds) / scale.unitSeconds;
+    return roundedDecimal(value);
 }
 
 QFontMetrics captionMetrics() {
@@ -128,12 +144,13 @@ void TimeChart::setContent(Content content) {
     // A crosshair that was set by keyboard scrolls out of the plot, where it has no values.
     if (crosshair_ && *crosshair_ < content_.from) crosshair_.reset();
 
+    const QString widestValue = scale_.unitSeconds >= 1 ? scale_.text(58 * 60 + 58) : u"888 MB/s"_s;
     QStringList descriptions;
     legendEntryWidth_ = 1;
     for (const TimeSeries& series : content_.timeseries) {
         descriptions << series.name + u' ' + valueOf(series);
-        legendEntryWidth_ = std::max(
-            legendEntryWidth_, legendGap + seriesRowWidth(captionMetrics(), series.name, u"888 MB/s"_s));
+        legendEntryWidth_ = std::max(legendEntryWidth_,
+                                     legendGap + seriesRowWidth(captionMetrics(), series.name, widestValue));
     }
 
     redraw();
@@ -183,7 +200,7 @@ void TimeChart::redraw() {
     }
 
     const double needed = std::max({scale_.least, threshold_.value_or(0), highestWithoutOutliers(highest_)});
-    axisTop_ = roundedAxisMaximum(needed, scale_.binary);
+    axisTop_ = roundedAxisMaximum(needed, scale_);
 
     background_ = {};
     update();
@@ -290,12 +307,15 @@ CursorReadout TimeChart::readout() const {
         return std::fmax(valueAtCrosshair(*series), -HUGE_VAL);
     });
 
-    const qint64 time = crosshair_.value_or(until());
+    const bool isCurrent = content_.currentTime && crosshair_.value_or(until()) == until();
+    const qint64 time = isCurrent ? *content_.currentTime : crosshair_.value_or(until());
     CursorReadout result{format::timeWithDate(time * 1000, wallMs()).chopped(4)};
     for (const TimeSeries* series : drawn)
         result.rows.push_back({chartSeriesPen(series->colour), series->name, valueOf(*series)});
 
     result.notes = content_.notes;
+    if (!isCurrent && !content_.stepNote.isEmpty()) result.notes.prepend(content_.stepNote);
+
     const auto fault = std::ranges::find_if(content_.faults, [&](const ChartFault& it) {
         return it.fromMs < (time + content_.step) * 1000 && it.untilMs >= time * 1000;
     });

@@ -32,11 +32,15 @@ public:
         QString caption;   ///< Says what the series include or omit.
         QStringList notes; ///< Say how the values were aggregated. They appear at the crosshair.
         bool hasLegend = true;
+        QString stepNote; ///< Says how the samples of a step were combined.
+        /// Set if the last point is not a step, but the current value at this time.
+        std::optional<qint64> currentTime;
     };
     struct Scale {
         std::function<QString(double)> text;
-        double least = 1;    ///< The minimum upper bound of the axis.
-        bool binary = false; ///< Round the axis in powers of 1024.
+        double least = 1;       ///< The minimum upper bound of the axis.
+        bool binary = false;    ///< Round the axis in powers of 1024.
+        double unitSeconds = 0; ///< Set for a duration, whose axis is rounded to minutes, hours or days.
     };
 
     TimeChart(const QString& title, Scale scale, QWidget* parent = nullptr);
@@ -63,6 +67,8 @@ public:
     QRect titleBar() const;
     /// Keeps this many pixels free at the right of the title.
     void reserveInTitleBar(int pixels) { reservedWidth_ = pixels; }
+    /// The value at the top of the plot.
+    double axisTop() const { return axisTop_; }
     /// The highest value, if it is an outlier above the axis.
     std::optional<double> peak() const;
     /// Every drawn series at the crosshair, the highest first.
@@ -123,7 +129,7 @@ private:
     std::optional<qint64> crosshair_, dragStartTime_;
     std::optional<double> threshold_;
     int reservedWidth_ = 0;
-    double axisTop_ = 1;             ///< The value at the top of the plot.
+    double axisTop_ = 1;
     bool leadsCrosshair_ = false;    ///< The user moves the shared crosshair in this chart.
     std::optional<double> pointerX_; ///< Set while the pointer holds the crosshair.
     std::vector<double> highest_;    ///< For each step, of the drawn series. -infinity in a gap.

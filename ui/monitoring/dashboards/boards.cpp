@@ -59,7 +59,7 @@ struct BuiltInCharts {
     BuiltInCharts(const QString& kind, const QString& subject) {
         if (kind == "broker"_L1) only.broker = metrics::broker_dimension(subject.toInt());
         if (kind == "topic"_L1) only.topic = subject.toStdString();
-        if (kind == "group"_L1) only.group = subject.toStdString();
+        if (kind.endsWith("group"_L1)) only.group = subject.toStdString();
     }
 
     void add(const QString& title, const char* metric, api::Dimension by, api::Statistic statistic = {}) {
@@ -88,9 +88,27 @@ metrics::Dashboard clusterDashboard(bool isPolled) {
         charts.add(Boards::tr("Produce latency, p99"), "ProduceTotalTimeMsP99", none, peakOfStep);
     }
 
-    charts.add(Boards::tr("Consumer lag: time to catch up"), "EstimatedMaxTimeLag", none, peakOfStep);
+    charts.add(Boards::tr("Consumer lag"), "GroupLag", group, peakOfStep);
     charts.add(Boards::tr("Under-replicated partitions"), "UnderReplicatedPartitions", none, peakOfStep);
     charts.add(Boards::tr("Fullest disk"), "KafkaDataLogsDiskUsed", none, peakOfStep);
+    return charts.board;
+}
+
+metrics::Dashboard groupDashboard(const QString& kind, const QString& id) {
+    using enum api::Dimension;
+    BuiltInCharts charts(kind, id);
+
+    if (kind == "share-group"_L1) {
+        charts.add(Boards::tr("Records in flight"), "ShareRecordsInFlight", none, peakOfStep);
+        charts.add(Boards::tr("Records redelivered"), "ShareRedeliveriesPerSec", none);
+        return charts.board;
+    }
+
+    charts.add(Boards::tr("Consumer lag"), "GroupLag", none, peakOfStep);
+    charts.add(Boards::tr("Time to catch up"), "GroupCatchUpTime", none);
+    charts.add(Boards::tr("Records read"), "GroupReadPerSec", none);
+    charts.add(Boards::tr("Records written"), "GroupWrittenPerSec", none);
+    charts.add(Boards::tr("Lag per partition"), "OffsetLag", partition, peakOfStep);
     return charts.board;
 }
 
@@ -99,40 +117,33 @@ metrics::Dashboard clusterDashboard(bool isPolled) {
 metrics::Dashboard standardDashboard(const QString& kind, const QString& subject) {
     using enum api::Dimension;
     if (kind == "cluster"_L1) return clusterDashboard(false);
+    if (kind.endsWith("group"_L1)) return groupDashboard(kind, subject);
 
     BuiltInCharts charts(kind, subject);
     const api::Selection& only = charts.only;
 
-    const api::Dimension traffic = only.broker != 0 ? topic : broker,
-                         lag = only.group.empty() ? group : topic;
+    const api::Dimension traffic = only.broker != 0 ? topic : broker;
     charts.add(Boards::tr("Bytes in"), "BytesInPerSec", traffic);
     charts.add(Boards::tr("Bytes out"), "BytesOutPerSec", traffic);
     charts.add(Boards::tr("Records in"), "MessagesInPerSec", only.topic.empty() ? topic : broker);
     charts.add(Boards::tr("Produce latency, p99"), "ProduceTotalTimeMsP99", broker, peakOfStep);
-    charts.add(Boards::tr("Consumer lag"), "SumOffsetLag", lag, peakOfStep);
+    charts.add(Boards::tr("Consumer lag"), "GroupLag", group, peakOfStep);
+    charts.add(Boards::tr("Time to catch up"), "GroupCatchUpTime", group);
     charts.add(Boards::tr("Under-replicated partitions"), "UnderReplicatedPartitions", broker, peakOfStep);
     charts.add(Boards::tr("Offline partitions"), "OfflinePartitionsCount", none, peakOfStep);
     charts.add(Boards::tr("Leaders"), "LeaderCount", broker);
-    charts.add(Boards::tr("Replication in"), "ReplicationBytesInPerSec", broker);
     charts.add(Boards::tr("CPU idle"), "CpuIdle", broker);
     charts.add(Boards::tr("Disk used"), "KafkaDataLogsDiskUsed", broker);
     charts.add(Boards::tr("Client connections"), "ClientConnectionCount", broker);
 
-    if (kind == "details"_L1) return charts.board;
-    charts.add(Boards::tr("Requests"), "RequestsPerSec", broker);
-    charts.add(Boards::tr("Size on disk"), "LogSizeBytes", traffic);
-    charts.add(Boards::tr("Estimated time lag"), "EstimatedMaxTimeLag", lag, peakOfStep);
-
-    if (only.group.empty()) return charts.board;
-    charts.add(Boards::tr("Lag per partition"), "OffsetLag", partition, peakOfStep);
-    charts.add(Boards::tr("Max partition lag"), "MaxOffsetLag", lag, peakOfStep);
+    if (kind != "details"_L1) charts.add(Boards::tr("Size on disk"), "LogSizeBytes", traffic);
     return charts.board;
 }
 
 metrics::Dashboard polledDashboard(const QString& kind, const QString& subject) {
     using enum api::Dimension;
     if (kind == "cluster"_L1) return clusterDashboard(true);
-    if (kind == "group"_L1) return standardDashboard(kind, subject);
+    if (kind.endsWith("group"_L1)) return groupDashboard(kind, subject);
 
     BuiltInCharts charts(kind, subject);
     const bool isCluster = kind == "details"_L1;
@@ -140,18 +151,16 @@ metrics::Dashboard polledDashboard(const QString& kind, const QString& subject) 
     charts.add(Boards::tr("Records in"), "MessagesInPerSec", broker);
     if (isCluster) charts.add(Boards::tr("Records in by topic"), "MessagesInPerSec", topic);
     charts.add(Boards::tr("Bytes in, estimated"), "BytesInPerSec", broker);
-    charts.add(Boards::tr("Consumer lag"), "SumOffsetLag", group, peakOfStep);
-    charts.add(Boards::tr("Estimated time lag"), "EstimatedMaxTimeLag", group, peakOfStep);
+    charts.add(Boards::tr("Consumer lag"), "GroupLag", group, peakOfStep);
+    charts.add(Boards::tr("Time to catch up"), "GroupCatchUpTime", group);
     charts.add(Boards::tr("Under-replicated partitions"), "UnderReplicatedPartitions", broker, peakOfStep);
     charts.add(Boards::tr("Partitions under min ISR"), "UnderMinIsrPartitionCount", broker, peakOfStep);
     charts.add(Boards::tr("Offline partitions"), "OfflinePartitionsCount", none, peakOfStep);
     charts.add(Boards::tr("Brokers online"), "ActiveBrokerCount", none, api::Statistic::minimum);
     charts.add(Boards::tr("Leaders"), "LeaderCount", broker);
-    charts.add(Boards::tr("Replicas"), "PartitionCount", broker);
     charts.add(Boards::tr("Disk used"), "KafkaDataLogsDiskUsed", broker);
     charts.add(Boards::tr("Size on disk"), "LogSizeBytes", broker);
     if (isCluster) charts.add(Boards::tr("Size on disk by topic"), "LogSizeBytes", topic);
-    charts.add(Boards::tr("Max partition lag"), "MaxOffsetLag", group, peakOfStep);
     return charts.board;
 }
 
@@ -167,12 +176,9 @@ metrics::Dashboard tieredStorageDashboard(const std::string& topicName) {
     add(Boards::tr("Copy lag"), "RemoteCopyLagBytes", api::Statistic::maximum);
     add(Boards::tr("Bytes copied"), "RemoteCopyBytesPerSec");
     add(Boards::tr("Remote bytes read"), "RemoteFetchBytesPerSec");
-    add(Boards::tr("Remote reads"), "RemoteFetchRequestsPerSec");
     add(Boards::tr("Copy errors"), "RemoteCopyErrorsPerSec", api::Statistic::maximum);
     add(Boards::tr("Read errors"), "RemoteFetchErrorsPerSec", api::Statistic::maximum);
     add(Boards::tr("Queued reads"), "RemoteLogReaderTaskQueueSize", api::Statistic::maximum);
-    add(Boards::tr("Copiers idle"), "RemoteLogManagerTasksAvgIdlePercent");
-    add(Boards::tr("Readers idle"), "RemoteLogReaderAvgIdlePercent");
     add(Boards::tr("Disk used"), "KafkaDataLogsDiskUsed");
 
     return board;
@@ -270,13 +276,15 @@ QByteArray dashboardToCsv(const std::vector<TimeChart*>& charts) {
     QByteArray text = "time,chart,curve,value\r\n";
     for (const TimeChart* chart : charts) {
         for (const TimeChart::TimeSeries& series : chart->content().timeseries) {
-            QDateTime time = QDateTime::fromSecsSinceEpoch(chart->content().from, Qt::UTC);
-            for (const double value : series.values) {
+            const TimeChart::Content& content = chart->content();
+            for (qint64 second = content.from; const double& value : series.values) {
+                if (&value == &series.values.back()) second = content.currentTime.value_or(second);
                 if (!std::isnan(value)) {
+                    const QDateTime time = QDateTime::fromSecsSinceEpoch(second, Qt::UTC);
                     text += time.toString(Qt::ISODate).toUtf8() + ',' + csvField(chart->title()) + ',' +
                             csvField(series.name) + ',' + QByteArray::number(value, 'g', 8) + "\r\n";
                 }
-                time = time.addSecs(chart->content().step);
+                second += content.step;
             }
         }
     }

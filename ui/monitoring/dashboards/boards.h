@@ -10,8 +10,8 @@ namespace ui {
 
 class TimeChart;
 
-/// `kind`: "cluster", "details" (more about the cluster), or "broker", "topic", "group" with its id or name
-/// as `subject`.
+/// `kind`: "cluster", "details" (more about the cluster), or "broker", "topic", "group", "share-group" with
+/// its id or name as `subject`.
 metrics::Dashboard standardDashboard(const QString& kind, const QString& subject);
 /// The same for an external cluster without a Prometheus port, from what Kafka's protocol reports.
 metrics::Dashboard polledDashboard(const QString& kind, const QString& subject);

@@ -215,6 +215,12 @@ bool DashboardsPage::lacksPrometheus() const {
     return status != external->data.end() && status->second.availability == api::Availability::unsupported;
 }
 
+QString DashboardsPage::builtInKind() const {
+    const auto& groups = cluster_.bridge().groups();
+    const auto group = kind() == "group"_L1 ? groups.find({resourceCombo_->text()}) : groups.end();
+    return group != groups.end() && group->second.type == "share" ? u"share-group"_s : kind();
+}
+
 metrics::Dashboard DashboardsPage::chosenDashboard() const {
     for (const metrics::Dashboard& own : customDashboards())
         if (kind() == customDashboardPrefix + qt(own.name)) return own;
@@ -224,7 +230,8 @@ metrics::Dashboard DashboardsPage::chosenDashboard() const {
     if (kind() == "tiered"_L1)
         board = tieredStorageDashboard(resourceCombo_->text());
     else if (kind() == "cluster"_L1 || kind() == "details"_L1 || resourceCombo_->count() > 0)
-        board = lacksPrometheus() ? polledDashboard(kind(), subject) : standardDashboard(kind(), subject);
+        board = lacksPrometheus() ? polledDashboard(builtInKind(), subject)
+                                  : standardDashboard(builtInKind(), subject);
 
     restoreBuiltInLayout(layoutKey(), board);
     return board;
@@ -265,7 +272,7 @@ void DashboardsPage::showDashboard() {
 // ---- Layout
 
 QString DashboardsPage::layoutKey() const {
-    return lacksPrometheus() ? QString(kind() + "-polled"_L1) : kind();
+    return lacksPrometheus() ? QString(builtInKind() + "-polled"_L1) : builtInKind();
 }
 
 void DashboardsPage::saveLayout() {

@@ -34,6 +34,8 @@ private:
     bool lacksPrometheus() const;
     void fillBrokerViewMenu(QMenu& menu);
     /// The name under which the layout of the chosen built-in dashboard is saved.
+    /// Like kind(), but tells a share group from other groups.
+    QString builtInKind() const;
     QString layoutKey() const;
     void saveLayout();
     void resetLayout();
