@@ -12,7 +12,7 @@ set_tests_properties(interop/download_dependencies PROPERTIES LABELS interop TIM
 
 set(apache_tests dump java java_transactions streams tools)
 # These measure CPU time, or compare what a client measured with what the cluster reports, so nothing else may use the CPU.
-set(serial_tests busy_machine_slow monitoring status_accuracy)
+set(serial_tests busy_machine_slow figures monitoring status_accuracy)
 # These take minutes or keep both cores busy, so they are left out of the default run (decision 0151).
 set(heavy_tests abuse busy_machine configs connect external_cluster java_groups java_share_acks java_shares msk_export msk_replicator
                 export_kafka external_permissions msk_sdks order snippets status_accuracy)
