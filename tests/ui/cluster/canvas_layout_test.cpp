@@ -56,6 +56,15 @@ private slots:
         QCOMPARE(canvasLayoutFor({17, 17, 17, 17, 16, 16}, available).density, ui::CardDensity::line);
     }
 
+    void a_narrow_but_tall_canvas_keeps_its_logs() {
+        for (int width = 300; width < 700; ++width) {
+            const ui::CanvasRequest request{
+                .azs = {{1, 1}, {1, 1}, {1, 1}}, .logRows = 3, .available = {width, 460}};
+            FOR_CASE(std::to_string(width),
+                     QCOMPARE(ui::layOutCanvas(request).density, ui::CardDensity::logs));
+        }
+    }
+
     void thirty_brokers_fit_however_they_are_spread() {
         for (int a = 0; a <= 30; ++a) {
             for (int b = 0; a + b <= 30; ++b) {

@@ -4,6 +4,7 @@
 #include "support/test_program.h"
 #include "ui/cluster/canvas_page/health_sentence.h"
 #include "ui/cluster/partitions/partition_inspector.h"
+#include "ui/cluster/partitions/unclean_election.h"
 #include "ui/cluster/planner/plan_panel.h"
 #include "ui/cluster/planner/planned_changes.h"
 #include "ui/cluster/replay/replay_axis.h"
@@ -15,6 +16,7 @@
 #include "ui/core/widgets/choice.h"
 #include "ui/core/widgets/search_popup.h"
 
+#include <QDialog>
 #include <QLineEdit>
 #include <QMenu>
 #include <QWheelEvent>
@@ -217,10 +219,82 @@ private slots:
 
         QTest::mouseClick(f.card(2), Qt::LeftButton, {}, f.card(2)->chipRect(0).center());
         VERIFY_CONTAINS(f.card(2)->accessibleDescription(), u"3 to be truncated");
-        VERIFY_STARTS_WITH(f.find<QLabel>("divergentTails")->text(), u"Broker 2 has 3 records");
+        VERIFY_STARTS_WITH(f.find<QLabel>("divergentTails")->text(), u"Broker 2 has at least 3 record");
+        VERIFY_CONTAINS(f.card(2)->broker().notes.at(0).text.first(), u"3 to truncate");
 
         f.reportFollower(-1, -1);
         QVERIFY(!f.logOn(2));
+    }
+
+    void a_leader_names_its_high_watermark_and_the_records_beyond_it() {
+        const ui::ReplicaLog log{.end = 1030, .highWatermark = 1000};
+        VERIFY_CONTAINS(ui::logDescription(log), u"high watermark 1000, 30 beyond it");
+    }
+
+    void an_offline_partition_offers_an_unclean_election_with_its_loss() {
+        CanvasFixture f(3);
+        f.kill(1);
+        f.kill(3);
+        api::PartitionRow row = f.cluster.bridge().partitions().at({"orders", 0});
+        row.leader = -1;
+        row.isr = {1};
+        row.progress = {{2, row.log_end_offset - 264, 264}, {3, row.log_end_offset, 0}};
+        f.session().feed().put(row);
+        f.choose({});
+        f.choose(u"orders"_s);
+        VERIFY_NOT_CONTAINS(f.card(2)->accessibleDescription(), u"catching up");
+
+        QTest::mouseClick(f.card(2), Qt::LeftButton, {}, f.card(2)->chipRect(0).center());
+        VERIFY_CONTAINS(f.find<QLabel>("uncleanLoss")->text(), u"makes broker 2 the leader. It lacked 264");
+
+        f.find<QPushButton>("uncleanElection")->click();
+        QCOMPARE(f.session().count<api::ElectLeaders>(), 0);
+        for (QPushButton* button : f.find<QDialog>("confirmDeletion")->findChildren<QPushButton*>())
+            if (button->text().startsWith(u"Elect")) button->click();
+        QCOMPARE(f.session().count<api::ElectLeaders>(), 1);
+    }
+
+    void an_unclean_election_needs_a_candidate_and_claims_no_unmeasured_loss() {
+        api::RowStore rows;
+        rows.brokers[{1}] = {.id = 1, .state = api::NodeState::offline};
+        rows.brokers[{2}] = {.id = 2, .state = api::NodeState::offline};
+        rows.partitions[{"orders", 0}] = {.key = {"orders", 0}, .leader = -1, .replicas = {1, 2}, .isr = {1}};
+        VERIFY_EMPTY(ui::uncleanElectionText(rows, {"orders", 0}));
+
+        rows.brokers.at({2}).state = api::NodeState::online;
+        VERIFY_CONTAINS(ui::uncleanElectionText(rows, {"orders", 0}), u"not known");
+    }
+
+    void the_sentence_names_a_producer_that_waits_although_the_brokers_accept_writes() {
+        api::RowStore rows;
+        rows.cluster.state = api::ClusterState::running;
+        rows.load_generators[{1}] = {.name = "shop", .state = api::LoadGeneratorState::running, .sent = 5};
+
+        const api::Problem cut{.kind = api::ProblemKind::az_cut, .az = "a"};
+        const QString text = ui::healthSentence(rows, {cut}, {.verdict = api::Verdict::at_risk}, 0).text;
+        VERIFY_CONTAINS(text, u"The brokers accept writes. shop gets no response.");
+    }
+
+    void only_a_link_with_a_fault_has_a_label_but_each_has_its_menu() {
+        CanvasFixture f(3);
+        ui::LinkPill* link = f.canvas.findChild<ui::LinkBand*>()->pills().at(0);
+        QCOMPARE(link->width(), link->height());
+
+        QTest::keyClick(link, Qt::Key_Space);
+        QVERIFY(f.find<QMenu>("canvasMenu")->isVisible());
+        f.find<QMenu>("canvasMenu")->close();
+
+        f.cluster.bridge().submit(api::SetLink{link->a(), link->b(), {.cut = true}, false});
+        QTRY_COMPARE_GT(link->width(), 2 * link->height());
+    }
+
+    void each_az_has_its_own_color_which_is_that_of_the_charts() {
+        std::set<QRgb> colors;
+        for (int az = 0; az < ui::style::seriesColorCount; ++az) {
+            QCOMPARE(ui::style::azColors(az).line, ui::style::seriesColor(az));
+            colors.insert(ui::style::azColors(az).line.rgb());
+        }
+        QCOMPARE(std::ssize(colors), ui::style::seriesColorCount);
     }
 
     void a_replay_shows_the_logs_of_its_time() {
@@ -247,16 +321,16 @@ private slots:
                                   .clients = {{.client_id = "shop", .bytes_in_rate = 10}}};
         }
 
-        ui::ClientRoutes routes;
-        routes.observe(rows, 0);
+        ui::ClientActivity routes;
+        routes.observeRoutes(rows, 0);
         QCOMPARE(routes.brokersOf("shop", true), (Brokers{1, 2}));
         VERIFY_EMPTY(routes.brokersOf("shop", false));
 
         rows.brokers.at({1}).clients.clear();
         rows.brokers.at({2}).state = api::NodeState::offline;
-        routes.observe(rows, 1000);
+        routes.observeRoutes(rows, 1000);
         QCOMPARE(routes.brokersOf("shop", true), Brokers{1});
-        routes.observe(rows, ui::ClientRoutes::hold_ms + 1);
+        routes.observeRoutes(rows, ui::ClientActivity::route_hold_ms + 1);
         VERIFY_EMPTY(routes.brokersOf("shop", true));
     }
 

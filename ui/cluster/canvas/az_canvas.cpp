@@ -39,12 +39,18 @@ void removeWidgetsWithoutRow(Widgets& widgets, const Rows& rows) {
 
 AzCanvas::AzCanvas(QWidget* parent)
     : QWidget(parent), producers_(new ClientRow(this)), consumers_(new ClientRow(this)),
-      routes_(new RouteLayer(this)), links_(new LinkBand(this)), overlay_(new CanvasOverlay(this)),
-      input_(std::make_unique<CanvasInput>(*this)) {
+      groupPanel_(new GroupPanel(this)), routes_(new RouteLayer(this)), links_(new LinkBand(this)),
+      overlay_(new CanvasOverlay(this)), input_(std::make_unique<CanvasInput>(*this)) {
     setAccessibleName(tr("Availability zones and their brokers"));
+    groupPanel_->hide();
 
     for (const ClientRow* row : {producers_, consumers_})
         connect(row, &ClientRow::changed, this, &AzCanvas::placeRoutes);
+    connect(groupPanel_, &GroupPanel::changed, this, [this] {
+        placeRoutes();
+        input_->markMemberPartitions(groupPanel_->markedPartitions());
+    });
+    connect(input_.get(), &CanvasInput::marksChanged, this, &AzCanvas::markMembers);
     connect(links_, &LinkBand::menuRequested, this, &AzCanvas::linkMenu);
     connect(input_.get(), &CanvasInput::marksChanged, this, &AzCanvas::placeArrows);
     connect(input_.get(), &CanvasInput::dragEnded, this, [this] { refresh(); }, Qt::QueuedConnection);
@@ -69,16 +75,31 @@ void AzCanvas::setAddDisabledReason(const QString& reason) {
     for (const auto& [name, column] : columns_) column->setAddDisabledReason(reason);
 }
 
-void AzCanvas::setClients(const std::vector<CanvasClient>& clients) {
+void AzCanvas::setClients(const std::vector<CanvasClient>& clients, bool areKnown,
+                          std::optional<CanvasGroup> openGroup) {
     const auto produces = [](const CanvasClient& it) { return it.kind == CanvasClient::Kind::producer; };
     const auto firstConsumer = std::ranges::partition_point(clients, produces);
 
-    // An external cluster does not tell whether there are any.
-    const bool isKnown = !state_.isPast && !state_.isExternal;
     producers_->setClients({clients.begin(), firstConsumer},
-                           isKnown ? tr("No producer is writing.") : tr("A replay does not show clients."));
+                           areKnown ? tr("No producer is writing.")
+                                    : tr("No client was recorded at this time."));
     consumers_->setClients({firstConsumer, clients.end()},
-                           isKnown ? tr("No consumer is reading.") : QString());
+                           areKnown ? tr("No consumer is reading.") : QString());
+
+    const bool isOpen = openGroup.has_value();
+    const bool wasOpen = !groupPanel_->isHidden();
+    QWidget* shown = isOpen ? static_cast<QWidget*>(groupPanel_) : consumers_;
+    QWidget* hidden = isOpen ? static_cast<QWidget*>(consumers_) : groupPanel_;
+    const bool hadFocus = hidden->isAncestorOf(window()->focusWidget());
+
+    groupPanel_->setGroup(std::move(openGroup).value_or(CanvasGroup()));
+    if (isOpen == wasOpen) return;
+
+    shown->show();
+    if (hadFocus && isOpen) groupPanel_->setFocus();
+    if (hadFocus && !isOpen && !consumers_->cards().empty()) consumers_->cards().front()->setFocus();
+    hidden->hide();
+    refresh();
 }
 
 BrokerCard* AzCanvas::card(std::int32_t broker) const {
@@ -184,7 +205,8 @@ void AzCanvas::placeWidgets() {
     const int linksHeight = state_.isExternal ? 0 : LinkBand::heightFor(static_cast<int>(state_.azs.size()));
     const int rowHeight = qRound(40 * canvasScale());
     const int top = state_.isExternal ? 0 : rowHeight + RouteLayer::band_height;
-    const int below = linksHeight + RouteLayer::band_height + rowHeight;
+    const int bottomHeight = groupPanel_->isHidden() ? rowHeight : GroupPanel::preferredHeight();
+    const int below = linksHeight + RouteLayer::band_height + bottomHeight;
 
     CanvasRequest request = layoutRequest();
     request.available.rheight() -= top + below;
@@ -221,41 +243,55 @@ void AzCanvas::placeWidgets() {
     producers_->setVisible(top > 0);
     producers_->setGeometry(0, 0, width(), rowHeight);
     consumers_->setGeometry(0, height() - rowHeight, width(), rowHeight);
+    groupPanel_->setGeometry(0, height() - bottomHeight, width(), bottomHeight);
     routes_->setGeometry(rect());
     overlay_->setGeometry(rect());
     placeRoutes();
 }
 
 void AzCanvas::placeRoutes() {
+    std::vector<RouteEnds> above, below;
+    for (const ClientCard* it : producers_->cards()) above.emplace_back(it, &it->client().brokers);
+    for (const MemberCard* it : groupPanel_->cards()) below.emplace_back(it, &it->member().leaders);
+    if (groupPanel_->isHidden())
+        for (const ClientCard* it : consumers_->cards()) below.emplace_back(it, &it->client().brokers);
+
     std::vector<RouteLayer::Route> routes;
-    addRoutes(*producers_, routes);
-    addRoutes(*consumers_, routes);
+    if (!state_.isExternal) addRoutes(above, true, routes);
+    addRoutes(below, false, routes);
     routes_->setRoutes(std::move(routes));
 }
 
-/// While the user points at a client, the routes of the others are dimmed.
-void AzCanvas::addRoutes(const ClientRow& row, std::vector<RouteLayer::Route>& routes) const {
-    const auto hasAttention = [](const ClientCard* it) { return it->underMouse() || it->hasFocus(); };
-    const bool dims = std::ranges::any_of(row.cards(), hasAttention);
+/// While the user points at a card, the routes of the others are dimmed.
+void AzCanvas::addRoutes(const std::vector<RouteEnds>& row, bool produces,
+                         std::vector<RouteLayer::Route>& routes) const {
+    constexpr int max_lane = 4;
+    const bool dims = std::ranges::any_of(row, [](const RouteEnds& it) { return it.first->hasAttention(); });
     const bool isOneRow = columns_.empty() || columns_.begin()->second->y() == columns_.rbegin()->second->y();
 
-    int lane = 1 - static_cast<int>(row.cards().size());
-    for (const ClientCard* client : row.cards()) {
-        for (const std::int32_t id : client->client().brokers) {
+    const int last = static_cast<int>(row.size()) - 1;
+    for (int index = 0; index <= last; ++index) {
+        const auto [client, brokers] = row[static_cast<std::size_t>(index)];
+        const int lane = (2 * index - last) * max_lane / std::max(max_lane, last);
+
+        for (const std::int32_t id : *brokers) {
             const BrokerCard* broker = card(id);
             if (!broker || !state_.brokers.contains(id)) continue;
 
             const bool isDirect = isOneRow && state_.azs.at(state_.brokers.at(id).az).brokers.size() == 1;
             routes.push_back({.broker = id,
-                              .produces = &row == producers_,
-                              .client = client->geometry().translated(row.pos()),
+                              .produces = produces,
+                              .client = {client->mapTo(this, QPoint()), client->size()},
                               .target = isDirect ? broker->parentWidget()->geometry() : placeOf(*broker),
                               .isDirect = isDirect,
                               .lane = lane,
-                              .isDimmed = dims && !hasAttention(client)});
+                              .isDimmed = dims && !client->hasAttention()});
         }
-        lane += 2;
     }
+}
+
+void AzCanvas::markMembers() {
+    for (MemberCard* member : groupPanel_->cards()) member->setMarkedPartition(input_->markedPartition());
 }
 
 /// Many arrows would hide the cards, so then only the marked partition has them.

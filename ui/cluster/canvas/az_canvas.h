@@ -8,6 +8,7 @@
 #include "ui/cluster/canvas/canvas_input.h"
 #include "ui/cluster/canvas/canvas_overlay.h"
 #include "ui/cluster/canvas/client_row.h"
+#include "ui/cluster/canvas/group_panel.h"
 #include "ui/cluster/canvas/link_band.h"
 #include "ui/cluster/canvas/route_layer.h"
 
@@ -26,10 +27,14 @@ public:
     void setAvailableHeight(int height);
     /// Disables the add-broker buttons with this tooltip, or enables them if it is empty.
     void setAddDisabledReason(const QString& reason);
-    void setClients(const std::vector<CanvasClient>& clients);
+    /// `areKnown` is false if there may be others, as on an external cluster. An `openGroup` takes the place
+    /// of the consumers.
+    void setClients(const std::vector<CanvasClient>& clients, bool areKnown,
+                    std::optional<CanvasGroup> openGroup);
 
     ClientRow& producers() { return *producers_; }
     ClientRow& consumers() { return *consumers_; }
+    GroupPanel& groupPanel() { return *groupPanel_; }
     const RouteLayer& routes() const { return *routes_; }
 
     CanvasInput& input() { return *input_; }
@@ -61,7 +66,12 @@ private:
     CanvasRequest layoutRequest() const;
     void placeArrows();
     void placeRoutes();
-    void addRoutes(const ClientRow& row, std::vector<RouteLayer::Route>& routes) const;
+    void markMembers();
+
+    /// A card, and the brokers to which it is joined.
+    using RouteEnds = std::pair<const AttentiveCard*, const std::set<std::int32_t>*>;
+    void addRoutes(const std::vector<RouteEnds>& row, bool produces,
+                   std::vector<RouteLayer::Route>& routes) const;
 
     CanvasState state_;
     int availableHeight_ = 0;
@@ -71,6 +81,7 @@ private:
     std::map<std::int32_t, ControllerCard*> controllers_;
     ClientRow* producers_;
     ClientRow* consumers_;
+    GroupPanel* groupPanel_;
     RouteLayer* routes_;
     LinkBand* links_;
     CanvasOverlay* overlay_;

@@ -244,7 +244,7 @@ private:
         for (std::size_t i = 0; i < card_.places.rows.size(); ++i) {
             const CanvasReplica& replica = broker_.replicas[i];
             QRectF row = card_.places.rows[i];
-            if (replica.partition == card_.marks.partition) {
+            if (card_.marks.isMarked(replica.partition)) {
                 painter_.setPen(Qt::NoPen);
                 painter_.setBrush(c_.accentTint);
                 painter_.drawRoundedRect(row, 6, 6);
@@ -276,7 +276,7 @@ private:
         const auto kinds =
             static_cast<int>(std::ranges::count_if(counts, [](int count) { return count > 0; }));
         const std::array names{BrokerCardText::tr("■ %1 leading"), BrokerCardText::tr("□ %1 in sync"),
-                               BrokerCardText::tr("▨ %1 catching up"), BrokerCardText::tr("☒ %1 offline")};
+                               BrokerCardText::tr("▨ %1 out of sync"), BrokerCardText::tr("☒ %1 offline")};
 
         QStringList legend;
         const QRectF first(legendLine.bottomLeft(), QSizeF(side, side));
@@ -306,7 +306,7 @@ private:
 
     /// Outlines the replica's chip, or the one that stands for it, if it is marked or has just been elected.
     void paintMark(const QRectF& chip, const CanvasReplica& replica) {
-        if (replica.partition == card_.marks.partition && card_.density != CardDensity::logs)
+        if (card_.marks.isMarked(replica.partition) && card_.density != CardDensity::logs)
             paintRing(chip, c_.text);
         else if (card_.elections.partitions.contains(replica.partition))
             paintRing(chip, c_.accent);
@@ -334,7 +334,7 @@ private:
             const CanvasReplica& replica = broker_.replicas[i];
             hidesLeader |= replica.state == api::ReplicaState::leader;
             const bool isFirstElected = !notable && card_.elections.partitions.contains(replica.partition);
-            if (isFirstElected || replica.partition == card_.marks.partition) notable = &replica;
+            if (isFirstElected || card_.marks.isMarked(replica.partition)) notable = &replica;
         }
 
         painter_.setPen(Qt::NoPen);

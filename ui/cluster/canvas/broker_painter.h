@@ -5,6 +5,7 @@
 #include "ui/cluster/canvas/canvas_state.h"
 
 #include <QPainter>
+#include <algorithm>
 #include <set>
 
 namespace ui {
@@ -16,8 +17,13 @@ struct CardMarks {
     bool isSelected = false;
     Drop drop = Drop::none;
     bool isUnderDrag = false;
-    std::optional<std::int32_t> partition; ///< Its chip is outlined.
+    std::optional<std::int32_t> partition;        ///< Its chip is outlined.
+    std::vector<std::int32_t> memberPartitions{}; ///< Likewise; sorted.
     bool operator==(const CardMarks&) const = default;
+
+    bool isMarked(std::int32_t number) const {
+        return number == partition || std::ranges::binary_search(memberPartitions, number);
+    }
 };
 
 /// The elections of the last seconds.

@@ -1,10 +1,12 @@
 #include "ui/cluster/canvas/canvas_clients.h"
 
 #include "analysis/progress.h"
-#include "ui/core/bridge/health.h"
+#include "analysis/text/application_text.h"
+#include "ui/core/bridge/group_states.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/bridge/replica_log.h"
 #include "ui/core/models/application_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/state_labels.h"
 
@@ -21,17 +23,23 @@ class CanvasClientsBuilder {
     Q_DECLARE_TR_FUNCTIONS(ui::CanvasClientsBuilder)
 
 public:
-    CanvasClientsBuilder(const ClientSources& sources, const std::string& topic)
-        : sources_(sources), rows_(sources.rows), topic_(topic) {}
+    explicit CanvasClientsBuilder(const ClientSources& sources)
+        : sources_(sources), rows_(sources.rows), topic_(sources.topic) {}
 
     std::vector<CanvasClient> build() {
-        for (const auto& [key, group] : rows_.groups) addGroup(group);
-        for (const api::TopicTraffic& traffic : sources_.traffic) addTraffic(traffic);
+        findServingBrokers();
+
+        if (!sources_.openGroup.empty()) entryOf(Kind::group, sources_.openGroup);
+        for (const auto& [key, group] : rows_.groups)
+            if (isShown(group)) entryOf(Kind::group, group.id);
+        for (const api::TopicTraffic& traffic : sources_.activity.traffic) addTraffic(traffic);
         for (const auto& [key, generator] : rows_.load_generators) addGenerator(key.id, generator);
 
         std::vector<CanvasClient> clients;
+        int groups = 0;
         for (auto& [key, entry] : entries_) {
             for (const std::string& id : entry.clientIds) addRoutesAndHealth(entry.client, id);
+            if (entry.client.kind == Kind::group) describeGroup(entry.client, groups++);
             clients.push_back(std::move(entry.client));
         }
         return clients;
@@ -50,26 +58,19 @@ private:
         return topic_.empty() ? !isTopicHidden(topic) : topic == topic_;
     }
 
-    Entry& entryOf(Kind kind, const std::string& name) {
-        return entries_.try_emplace({kind, name}, Entry{{.kind = kind, .name = name}}).first->second;
+    bool isShown(const api::GroupRow& group) const {
+        if (isGroupHidden(group.id) || (group.members == 0 && &group != shownGroup_)) return false;
+
+        const auto isOfShownTopic = [this](const auto& partition) { return isShown(partition.topic); };
+        const auto readsShownTopic = [&](const api::GroupMember& member) {
+            return std::ranges::any_of(member.partitions, isOfShownTopic);
+        };
+        return std::ranges::any_of(group.offsets, isOfShownTopic) ||
+               std::ranges::any_of(group.assignments, readsShownTopic);
     }
 
-    void addGroup(const api::GroupRow& group) {
-
-        if (isGroupHidden(group.id) || (group.members == 0 && &group != shownGroup_)) return;
-
-        std::vector<api::GroupOffset> offsets;
-        for (const api::GroupOffset& offset : group.offsets)
-            if (isShown(offset.topic)) offsets.push_back(offset);
-        const bool isAssigned =
-            std::ranges::any_of(group.assigned_topics, [this](const auto& it) { return isShown(it); });
-        if (offsets.empty() && !isAssigned) return;
-
-        CanvasClient& client = entryOf(Kind::group, group.id).client;
-        client.showsCommits = &group == shownGroup_;
-        client.status = tr("%n member(s)", nullptr, group.members);
-        if (const auto lag = api::lag_of(rows_, offsets).records(); lag && !offsets.empty())
-            client.status += u" · "_s + tr("lag %1").arg(format::shortNumber(static_cast<double>(*lag)));
+    Entry& entryOf(Kind kind, const std::string& name) {
+        return entries_.try_emplace({kind, name}, Entry{{.kind = kind, .name = name}}).first->second;
     }
 
     void addTraffic(const api::TopicTraffic& traffic) {
@@ -88,6 +89,8 @@ private:
         entry.clientIds.insert(traffic.client_id);
         entry.recordsRate += traffic.records_rate;
         entry.client.status = format::recordRate(entry.recordsRate);
+        entry.client.cause =
+            tr("The rate is the average of the last %1 seconds.").arg(ClientActivity::rate_window_s);
         if (traffic.produced)
             entry.client.status += u" · acks="_s + (traffic.acks < 0 ? u"all"_s : format::id(traffic.acks));
     }
@@ -103,80 +106,110 @@ private:
 
         Entry& entry = writes ? entryOf(Kind::producer, generator.name) : entryOf(Kind::group, reads->group);
         entry.clientIds.insert(generator.name);
-        entry.client.loadGenerator = id;
-        if (entry.client.status.isEmpty()) entry.client.status = format::recordRate(generator.rate);
-        if (!writes) {
-            if (generator.state != api::LoadGeneratorState::running)
-                entry.client.status += u" · %1 %2"_s.arg(qt(generator.name), displayName(generator.state));
+
+        CanvasClient& client = entry.client;
+        client.loadGenerators.push_back(id);
+        const bool isRunning = generator.state == api::LoadGeneratorState::running;
+        if (reads) {
+            if (!isRunning) client.status = qt(generator.name) + u' ' + displayName(generator.state);
             return;
         }
 
-        CanvasClient& client = entry.client;
-
-        if (generator.state != api::LoadGeneratorState::running) client.status = displayName(generator.state);
+        if (client.status.isEmpty()) client.status = format::recordRate(generator.rate);
+        if (!isRunning) client.status = displayName(generator.state);
         if (api::is_stuck(rows_, generator)) {
-            client.status = tr("gets no response");
+            client.status = tr("No response");
             client.alert = &style::colors().bad;
         }
+        if (!isRunning || client.alert) client.cause.clear();
     }
 
-    /// The brokers count a client's traffic over all topics.
-    bool canServeTopic(std::int32_t broker, bool produces) const {
+    /// The brokers count a client's traffic over all topics, and a route may be older than a fault.
+    void findServingBrokers() {
+        const api::Reach reach(rows_);
+        const auto add = [&](std::set<std::int32_t>& brokers, std::int32_t id) {
+            if (reach.is_reachable(id)) brokers.insert(id);
+        };
+
+        if (topic_.empty()) {
+            for (const auto& [key, broker] : rows_.brokers) add(leaders_, key.id);
+            replicas_ = leaders_;
+        }
         for (auto it = rows_.partitions.lower_bound({topic_, 0});
              it != rows_.partitions.end() && it->first.topic == topic_; ++it) {
-            if (produces ? it->second.leader == broker : api::contains(it->second.replicas, broker))
-                return true;
+            add(leaders_, it->second.leader);
+            for (const std::int32_t id : it->second.replicas) add(replicas_, id);
         }
-        return topic_.empty();
     }
 
     void addRoutesAndHealth(CanvasClient& client, const std::string& clientId) const {
         const bool produces = client.kind == Kind::producer;
-        for (const std::int32_t broker : sources_.routes.brokersOf(clientId, produces))
-            if (canServeTopic(broker, produces)) client.brokers.insert(broker);
+        for (const std::int32_t broker : sources_.activity.brokersOf(clientId, produces))
+            if ((produces ? leaders_ : replicas_).contains(broker)) client.brokers.insert(broker);
 
-        const api::Client* unhealthy = sources_.health.unhealthyClient(clientId);
-        if (!unhealthy) return;
+        const auto problem = sources_.activity.problems.find(clientId);
+        if (problem == sources_.activity.problems.end()) return;
 
-        client.alert = &stateColors(unhealthy->health.state);
-        client.status = textOf(unhealthy->health).label;
-        client.cause = textOf(unhealthy->health).cause;
+        // Only the group's state says how its lag develops.
+        const api::ClientHealth& health = problem->second;
+        if (client.kind == Kind::group && health.cause == api::ClientCause::lag_growing) return;
+
+        client.alert = &stateColors(health.state);
+        client.status = textOf(health).label;
+        client.cause = textOf(health).cause;
+    }
+
+    /// A problem of one of its clients, which is the status so far, comes right after the state.
+    void describeGroup(CanvasClient& client, int position) const {
+        const api::GroupRow* group = sources_.findGroup(client.name);
+        if (!group) return;
+
+        std::optional<api::GroupProgress> progress;
+        if (sources_.states) progress = sources_.states->find(group->id);
+        if (progress && !client.alert) client.alert = alertOf(progress->state);
+        if (position >= max_client_cards && client.name != sources_.openGroup) return;
+
+        QStringList parts{client.status};
+        if (progress) addProgress(client, *progress, parts);
+        if (!progress || group->members > 0) parts << tr("%n member(s)", nullptr, group->members);
+
+        parts.removeAll(QString());
+        client.status = parts.join(u" · "_s);
+        client.showsCommits = group == shownGroup_;
+    }
+
+    static const style::StateColors* alertOf(api::GroupState state) {
+        if (state == api::GroupState::stalled) return &style::colors().bad;
+        return state == api::GroupState::falling_behind ? &style::colors().warning : nullptr;
+    }
+
+    static void addProgress(CanvasClient& client, const api::GroupProgress& progress, QStringList& parts) {
+        const api::Description text = api::group_progress_text(progress);
+        parts.prepend(translated(text.title));
+        if (client.cause.isEmpty()) client.cause = translated(text.detail);
+        if (progress.state == api::GroupState::current || progress.lag.value_or(0) == 0) return;
+
+        const QString lag = format::shortNumber(static_cast<double>(*progress.lag));
+        parts << (progress.is_lag_estimate ? tr("lag about %1") : tr("lag %1")).arg(lag);
     }
 
     const ClientSources& sources_;
     const api::RowStore& rows_;
     const std::string& topic_;
     const api::GroupRow* shownGroup_ = shownGroupOf(rows_, topic_);
+    std::set<std::int32_t> leaders_, replicas_; ///< The reachable brokers that have such a role in the topic.
     std::map<std::pair<Kind, std::string>, Entry> entries_;
 };
 
 } // namespace
 
-void ClientRoutes::observe(const api::RowStore& rows, qint64 nowMs) {
-    for (const auto& [key, broker] : rows.brokers) {
-        for (const api::ClientTraffic& use : broker.clients) {
-            if (use.bytes_in_rate > 0) lastUsedMs_[{use.client_id, true, key.id}] = nowMs;
-            if (use.bytes_out_rate > 0) lastUsedMs_[{use.client_id, false, key.id}] = nowMs;
-        }
-    }
-
-    const api::Reach reach(rows);
-    std::erase_if(lastUsedMs_, [&](const auto& entry) {
-        return nowMs - entry.second > hold_ms || !reach.is_reachable(std::get<std::int32_t>(entry.first));
-    });
+const api::GroupRow* ClientSources::findGroup(const std::string& id) const {
+    const auto found = rows.groups.find({id});
+    return found == rows.groups.end() ? nullptr : &found->second;
 }
 
-std::set<std::int32_t> ClientRoutes::brokersOf(const std::string& clientId, bool produces) const {
-    const auto end = lastUsedMs_.upper_bound({clientId, produces, INT32_MAX});
-
-    std::set<std::int32_t> brokers;
-    for (auto it = lastUsedMs_.lower_bound({clientId, produces, 0}); it != end; ++it)
-        brokers.insert(std::get<std::int32_t>(it->first));
-    return brokers;
-}
-
-std::vector<CanvasClient> canvasClientsOf(const ClientSources& sources, const std::string& topic) {
-    return CanvasClientsBuilder(sources, topic).build();
+std::vector<CanvasClient> canvasClientsOf(const ClientSources& sources) {
+    return CanvasClientsBuilder(sources).build();
 }
 
 } // namespace ui

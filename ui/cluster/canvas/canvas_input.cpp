@@ -59,6 +59,11 @@ void CanvasInput::setCurrentPartition(std::optional<std::int32_t> partition) {
     applyMarks();
 }
 
+void CanvasInput::markMemberPartitions(std::vector<std::int32_t> partitions) {
+    memberPartitions_ = std::move(partitions);
+    applyMarks();
+}
+
 void CanvasInput::forgetPartition() {
     endDrag();
     setCurrentPartition(std::nullopt);
@@ -75,7 +80,9 @@ void CanvasInput::revalidate() {
 
 void CanvasInput::applyMarks() {
     for (const auto& [id, card] : canvas_.cards()) {
-        CardMarks marks{.isSelected = selection_.contains(id), .partition = markedPartition()};
+        CardMarks marks{.isSelected = selection_.contains(id),
+                        .partition = markedPartition(),
+                        .memberPartitions = memberPartitions_};
         if (drag_) drag_->addMarks(id, marks);
 
         card->setMarks(marks);

@@ -27,6 +27,9 @@ public:
     /// The partition under the pointer, or else the current one.
     std::optional<std::int32_t> markedPartition() const { return hovered_ ? hovered_ : current_; }
 
+    /// Marks the replicas of a member's partitions, which are sorted.
+    void markMemberPartitions(std::vector<std::int32_t> partitions);
+
     /// The canvas calls this when another topic is chosen.
     void forgetPartition();
     /// The canvas calls this when its cards have changed.
@@ -78,8 +81,9 @@ private:
     std::int32_t anchor_ = -1;                      ///< The broker from which Shift extends the selection.
     std::int32_t tabStop_ = -1;                     ///< The broker that last had the focus.
     std::optional<std::int32_t> current_, hovered_; ///< Partitions of the chosen topic.
-    std::optional<QPoint> pressedAt_;               ///< Set while the button is held on a chip.
-    bool isPlainClick_ = false; ///< It takes effect on release, because a drag may still follow.
+    std::vector<std::int32_t> memberPartitions_;
+    std::optional<QPoint> pressedAt_; ///< Set while the button is held on a chip.
+    bool isPlainClick_ = false;       ///< It takes effect on release, because a drag may still follow.
     std::unique_ptr<ReplicaDrag> drag_;
     QTimer scrollTimer_;
 };

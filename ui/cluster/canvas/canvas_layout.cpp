@@ -73,6 +73,12 @@ public:
 
         for (AzRow rest = request.azs; !rest.empty(); rest = rest.subspan(rows_.back().size()))
             rows_.push_back(rest.first(std::min(perRow, rest.size())));
+
+        // In a narrow space, tall cards with fewer words show more than lines above an empty area.
+        if (density <= CardDensity::rich && !isWideEnough(1)) {
+            limits_.minWidth = smallest.minWidth;
+            limits_.padding = smallest.padding;
+        }
     }
 
     bool isWideEnough(int lanes) const { return narrowestCard(lanes) >= limits_.minWidth; }

@@ -254,10 +254,11 @@ private:
             broker.notes.push_back({{leaving, u"↑%1"_s.arg(transfers.outgoing)}, &c.neutral});
         }
 
+        // Such a replica need not be catching up: it may have no leader, or be unable to reach it.
         const int behind = broker.replicaStates[static_cast<std::size_t>(api::ReplicaState::catching_up)];
         if (behind > transfers.incoming) {
             broker.notes.push_back(
-                {{CanvasText::tr("%1 catching up").arg(format::number(behind)), u"!"_s}, &c.warning});
+                {{CanvasText::tr("%1 out of sync").arg(format::number(behind)), u"!"_s}, &c.warning});
         }
     }
 
@@ -275,6 +276,15 @@ private:
             const auto move = planned.find(it->first.partition);
             addPartition(it->second, move == planned.end() ? nullptr : move->second);
         }
+        for (auto& [id, broker] : state_.brokers) addTruncationNote(broker);
+    }
+
+    /// A card with chips has no room for the hatched tails.
+    static void addTruncationNote(CanvasBroker& broker) {
+        std::int64_t records = 0;
+        for (const CanvasReplica& replica : broker.replicas)
+            records += replica.log ? replica.log->divergent : 0;
+        if (records > 0) broker.notes.push_back({{truncationText(records), u"!"_s}, &style::colors().bad});
     }
 
     void addPartition(const api::PartitionRow& row, const api::PartitionMove* planned) {
@@ -361,6 +371,10 @@ std::string busiestTopic(const api::RowStore& rows) {
 
 CanvasState canvasStateOf(const api::RowStore& rows, const CanvasOptions& options) {
     return CanvasStateBuilder(rows, options).build();
+}
+
+QString truncationText(std::int64_t records) {
+    return CanvasText::tr("≥ %1 to truncate").arg(format::number(records));
 }
 
 QString replicaDescription(const QString& topic, const CanvasReplica& replica) {

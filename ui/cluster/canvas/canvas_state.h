@@ -123,6 +123,9 @@ std::string busiestTopic(const api::RowStore& rows);
 /// Takes time in proportion to the number of replicas.
 CanvasState canvasStateOf(const api::RowStore& rows, const CanvasOptions& options);
 
+/// "≥ 8 to truncate"; see ReplicaLog::divergent.
+QString truncationText(std::int64_t records);
+
 /// "orders-3, leader, planned to leave"
 QString replicaDescription(const QString& topic, const CanvasReplica& replica);
 

@@ -29,6 +29,7 @@ void ClientCard::setClient(const CanvasClient& client) {
                        .arg(brokerList({client.brokers.begin(), client.brokers.end()}));
     }
     if (client.showsCommits) details << tr("A triangle on a log marks this group's committed offset.");
+    if (client.kind == CanvasClient::Kind::group) details << tr("Click to see its members.");
     details.removeAll(QString());
 
     // A screen reader repeats a name each time that it is set.
@@ -39,7 +40,7 @@ void ClientCard::setClient(const CanvasClient& client) {
     update();
 }
 
-bool ClientCard::event(QEvent* event) {
+bool AttentiveCard::event(QEvent* event) {
     const QEvent::Type type = event->type();
     if (type == QEvent::Enter || type == QEvent::Leave || type == QEvent::FocusIn || type == QEvent::FocusOut)
         emit attentionChanged();
@@ -87,8 +88,8 @@ void ClientRow::setClients(std::vector<CanvasClient> clients, const QString& pla
 }
 
 void ClientRow::place() {
-    constexpr int gap = 8, max_cells = 5;
-    const int fitting = std::clamp(width() / qRound(170 * canvasScale()), 2, max_cells);
+    constexpr int gap = 8;
+    const int fitting = std::clamp(width() / qRound(170 * canvasScale()), 2, max_client_cards);
     const int count = static_cast<int>(clients_.size());
     const int shown = count <= fitting ? count : fitting - 1;
 

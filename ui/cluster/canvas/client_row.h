@@ -10,13 +10,13 @@ class QPushButton;
 
 namespace ui {
 
-class ClientCard : public NodeCard {
+/// A card whose routes stand out while the user points at it.
+class AttentiveCard : public NodeCard {
     Q_OBJECT
 public:
     using NodeCard::NodeCard;
 
-    void setClient(const CanvasClient& client);
-    const CanvasClient& client() const { return client_; }
+    bool hasAttention() const { return underMouse() || hasFocus(); }
 
 signals:
     /// The pointer or the focus has come or gone.
@@ -24,6 +24,17 @@ signals:
 
 protected:
     bool event(QEvent* event) override;
+};
+
+class ClientCard : public AttentiveCard {
+    Q_OBJECT
+public:
+    using AttentiveCard::AttentiveCard;
+
+    void setClient(const CanvasClient& client);
+    const CanvasClient& client() const { return client_; }
+
+protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:

@@ -10,6 +10,7 @@
 #include <QPainterPath>
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace ui {
 
@@ -83,9 +84,8 @@ void LinkPill::setState(const api::LinkRow* there, const api::LinkRow* back) {
     constexpr qsizetype max_name_length = 4;
     const QString names =
         std::max(a.size(), b.size()) > max_name_length ? QString() : u"%1 ↔ %2  "_s.arg(a, b);
-    if (names + caption == caption_) return;
-    caption_ = names + caption;
-    update();
+    const QString label = impaired_ ? QString(names + caption) : QString();
+    if (std::exchange(caption_, label) != label) update();
 }
 
 QSize LinkPill::sizeHint() const {
@@ -97,12 +97,13 @@ void LinkPill::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
 
-    const QRectF pill = QRectF(rect()).adjusted(1, 1, -1, -1);
+    const qreal inset = impaired_ ? 1 : underMouse() || hasFocus() ? 4 : 6.5;
+    const QRectF pill = QRectF(rect()).adjusted(inset, inset, -inset, -inset);
     painter.setBrush(underMouse() ? c.raised : c.surface);
     painter.setPen(QPen(hasFocus()  ? c.accentLine
                         : cut_      ? c.bad.shape
                         : impaired_ ? c.warning.shape
-                                    : c.line,
+                                    : c.textFaint,
                         hasFocus() ? 2 : 1));
     painter.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
 

@@ -1,6 +1,6 @@
 #pragma once
 // Draws the links between AZs as arcs below their columns. Thickness shows throughput, and a cut link is
-// dashed. Each arc has a focusable label with a context menu. UI thread.
+// dashed. Each arc has a focusable handle with a context menu. UI thread.
 
 #include "api/rows/row_store.h"
 
@@ -10,7 +10,7 @@
 
 namespace ui {
 
-/// The label of one link, drawn on its arc.
+/// The handle of one link, drawn on its arc. It is a dot, unless the link has a fault to name.
 class LinkPill : public QAbstractButton {
     Q_OBJECT
 public:

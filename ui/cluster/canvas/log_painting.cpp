@@ -2,6 +2,7 @@
 
 #include "ui/cluster/canvas/canvas_painting.h"
 #include "ui/core/style/format.h"
+#include "ui/core/style/tabular.h"
 #include "ui/core/style/theme.h"
 
 #include <QCoreApplication>
@@ -60,28 +61,65 @@ void drawLeaderMarks(QPainter& painter, const QRectF& track, const ReplicaLog& l
     painter.drawPolygon((*log.committed < log.from ? left : up).translated(tip));
 }
 
+/// Consumers cannot read these records yet, and a failover can still remove them.
+void drawUncommittedRecords(QPainter& painter, const QRectF& track, const ReplicaLog& log,
+                            const QColor& color) {
+    constexpr qreal least_width = 5;
+
+    QRectF records = track;
+    records.setLeft(logPosition(track, log, log.highWatermark));
+    records.setRight(std::max(logPosition(track, log, log.end), records.left() + least_width));
+
+    painter.setPen(QPen(color, 1));
+    painter.setBrush(style::colors().surface);
+    painter.drawRect(records.adjusted(0, 0.5, 0, -0.5));
+    painter.setPen(Qt::NoPen);
+}
+
+/// Only the last known position of an offline replica is drawn, and its log may go on after that.
 void drawLogBar(QPainter& painter, const QRectF& track, api::ReplicaState state,
                 const std::optional<ReplicaLog>& log) {
     const style::Colors& c = style::colors();
-    painter.setPen(log ? QPen(Qt::NoPen) : QPen(c.line, 1, Qt::DotLine));
-    painter.setBrush(log ? QBrush(c.track) : QBrush());
+    const bool isEndKnown = log && state != api::ReplicaState::offline;
+    painter.setPen(isEndKnown ? QPen(Qt::NoPen) : QPen(c.textFaint, 1, Qt::DotLine));
+    painter.setBrush(isEndKnown ? QBrush(c.track) : QBrush());
     painter.drawRoundedRect(track, 3, 3);
     if (!log) return;
 
-    QRectF shared = track;
-    shared.setRight(logPosition(track, *log, log->end));
+    QRectF committed = track;
+    committed.setRight(logPosition(track, *log, std::min(log->end, log->highWatermark)));
+    painter.setPen(Qt::NoPen);
     painter.setBrush(logColor(state));
-    painter.drawRoundedRect(shared, 3, 3);
+    painter.drawRoundedRect(committed, 3, 3);
 
+    if (log->end > log->highWatermark) drawUncommittedRecords(painter, track, *log, logColor(state));
     if (log->divergent > 0) drawDivergentTail(painter, track, *log);
     if (state == api::ReplicaState::leader) drawLeaderMarks(painter, track, *log);
 }
 
-/// The ordinary lag of an in-sync follower gets no figure, which would change all the time.
-Wordings logFigure(api::ReplicaState state, const ReplicaLog& log) {
+/// An ordinary distance gets no figure, which would change all the time.
+bool isOrdinaryDistance(const ReplicaLog& log, std::int64_t records) {
     constexpr std::int64_t ordinary_share = 50; // Up to a fiftieth of the bar.
-    if (state == api::ReplicaState::leader) return {LogPainting::tr("offset %1").arg(format::id(log.end))};
-    if (state == api::ReplicaState::in_sync && log.behind <= (log.to - log.from) / ordinary_share) return {};
+    return records <= (log.to - log.from) / ordinary_share;
+}
+
+Wordings highWatermarkFigure(const ReplicaLog& log) {
+    const QString offset = format::id(log.highWatermark);
+    const QString full = LogPainting::tr("high watermark %1").arg(offset);
+    const QString brief = LogPainting::tr("HW %1").arg(offset);
+
+    const std::int64_t beyond = log.end - log.highWatermark;
+    if (isOrdinaryDistance(log, beyond)) return {full, brief};
+
+    const QString records = format::shortNumber(static_cast<double>(beyond));
+    const QString both = LogPainting::tr("%1 · %2 beyond");
+    return {both.arg(full, records), both.arg(brief, records), brief};
+}
+
+Wordings logFigure(api::ReplicaState state, const ReplicaLog& log) {
+    if (state == api::ReplicaState::leader) return highWatermarkFigure(log);
+    if (log.divergent > 0) return {truncationText(log.divergent)};
+    if (state == api::ReplicaState::in_sync && isOrdinaryDistance(log, log.behind)) return {};
     return {behindText(log)};
 }
 
@@ -104,8 +142,14 @@ void drawReplicaLog(QPainter& painter, const QRectF& rect, const QString& title,
 
     painter.setFont(style::font(style::Text::caption));
     const QColor figureColor = state > api::ReplicaState::in_sync ? c.warning.text : c.textMuted;
-    const qreal used =
-        log ? drawFitting(painter, text, Qt::AlignRight, logFigure(state, *log), figureColor) : 0;
+
+    // A wording that leaves room for the title is preferred.
+    Wordings figure = log ? logFigure(state, *log) : Wordings();
+    const qreal besideTitle = text.width() - style::tabularWidth(painter.font(), title) - 6;
+    while (figure.size() > 1 && style::tabularWidth(painter.font(), figure.first()) > besideTitle)
+        figure.removeFirst();
+
+    const qreal used = drawFitting(painter, text, Qt::AlignRight, figure, figureColor);
     if (!hasTwoLines && used > 0) return;
 
     text.setRight(text.right() - (used > 0 ? used + 4 : 0));

@@ -1,6 +1,7 @@
 #pragma once
 // Draws a replica as the recent end of its log, on the canvas and in the inspector. The tick is the high
-// watermark, the triangle is the group's commit, and a hatched tail will be truncated. UI thread.
+// watermark, and the records beyond it are hollow. The triangle is the group's commit, and a hatched tail
+// will be truncated. What is dotted was not measured. UI thread.
 
 #include "ui/core/bridge/replica_log.h"
 

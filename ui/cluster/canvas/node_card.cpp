@@ -21,8 +21,8 @@ QAccessibleInterface* accessibleCanvasPart(const QString& className, QObject* ob
     auto* widget = qobject_cast<QWidget*>(object);
     if (className == "ui::NodeCard"_L1) return new QAccessibleWidget(widget, QAccessible::Button);
 
-    const bool isGroup =
-        className == "ui::AzCanvas"_L1 || className == "ui::AzColumn"_L1 || className == "ui::LinkBand"_L1;
+    const bool isGroup = className == "ui::AzCanvas"_L1 || className == "ui::AzColumn"_L1 ||
+                         className == "ui::LinkBand"_L1 || className == "ui::GroupPanel"_L1;
     return isGroup ? new QAccessibleWidget(widget, QAccessible::Grouping) : nullptr;
 }
 

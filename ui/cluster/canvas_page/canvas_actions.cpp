@@ -4,6 +4,7 @@
 #include "ui/cluster/faults/fault_actions.h"
 #include "ui/cluster/faults/operations.h"
 #include "ui/cluster/faults/what_if_dialog.h"
+#include "ui/cluster/partitions/unclean_election.h"
 #include "ui/cluster/planner/planned_changes.h"
 #include "ui/cluster/planner/planning_actions.h"
 #include "ui/core/bridge/replay.h"
@@ -31,9 +32,17 @@ public:
         connect(&canvas, &AzCanvas::addBrokerRequested, this, &CanvasActions::addBroker);
         for (const ClientRow* row : {&canvas.producers(), &canvas.consumers()}) {
             connect(row, &ClientRow::menuRequested, this, &CanvasActions::showClientMenu);
-            connect(row, &ClientRow::activated, this, &CanvasActions::openClient);
+            connect(row, &ClientRow::activated, this, [this](const CanvasClient& client) {
+                if (client.kind != CanvasClient::Kind::group) openClient(client); // A group opens in place.
+            });
             connect(row, &ClientRow::moreRequested, this, [this] { cluster_.go(u"groups"_s); });
         }
+
+        GroupPanel* panel = &canvas.groupPanel();
+        connect(panel, &GroupPanel::pageRequested, this,
+                [this, panel] { openClient(panel->group().client); });
+        connect(panel, &GroupPanel::menuRequested, this, &CanvasActions::showMemberMenu);
+        connect(panel, &GroupPanel::actionRequested, this, &CanvasActions::runMemberAction);
 
         CanvasInput* input = &canvas.input();
         connect(input, &CanvasInput::brokersMenu, this, &CanvasActions::showBrokersMenu);
@@ -114,26 +123,57 @@ private:
     void showReplicaMenu(const api::PartitionKey& key, std::int32_t broker, const QPoint& at) {
         showMenu(at, [&](QMenu& menu) {
             fillReplicaPlanMenu(menu, cluster_, key, broker, window());
+            if (!uncleanElectionText(cluster_.bridge().rows(), key).isEmpty()) {
+                menu.addAction(tr("Unclean election…"), this,
+                               [this, key] { promptUncleanElection(cluster_, key, &canvas_); })
+                    ->setEnabled(reassignDisabledReason(cluster_).isEmpty());
+            }
             menu.addSeparator();
             menu.addAction(tr("Show partition"), this, [this, key] { openPartition(key); });
         });
     }
 
+    void addGeneratorActions(QMenu& menu, std::int32_t id) {
+        const auto& generators = cluster_.bridge().applications();
+        if (const auto generator = generators.find({id}); generator != generators.end())
+            extensions::loadGeneratorMenu(menu, cluster_, generator->second, window());
+        menu.addSeparator();
+    }
+
     void showClientMenu(const CanvasClient& client, const QPoint& at) {
         showMenu(at, [&](QMenu& menu) {
-            const auto& generators = cluster_.bridge().applications();
-            const auto generator = generators.find({client.loadGenerator.value_or(-1)});
-            if (generator != generators.end())
-                extensions::loadGeneratorMenu(menu, cluster_, generator->second, window());
-            else
-                menu.addAction(tr("Show in Applications"), this, [this, client] { openClient(client); });
+            if (client.loadGenerators.size() == 1) addGeneratorActions(menu, client.loadGenerators.front());
+            menu.addAction(tr("Show in Applications"), this, [this, client] { openClient(client); });
         });
+    }
+
+    void showMemberMenu(const CanvasMember& member, const QPoint& at) {
+        showMenu(at, [&](QMenu& menu) {
+            if (member.loadGenerator) addGeneratorActions(menu, *member.loadGenerator);
+            menu.addAction(tr("Show in Applications"), this,
+                           [this, id = qt(member.clientId)] { cluster_.go(u"groups"_s, {u"client"_s, id}); });
+        });
+    }
+
+    /// A member's buttons are shortcuts to items of its load generator's menu.
+    void runMemberAction(MemberAction action, std::int32_t generator) {
+        const std::map<MemberAction, QString> names{{MemberAction::add, u"add_member"_s},
+                                                    {MemberAction::stop, u"stop"_s},
+                                                    {MemberAction::slowDown, u"slow_down"_s},
+                                                    {MemberAction::fullSpeed, u"full_speed"_s}};
+        QMenu menu;
+        addGeneratorActions(menu, generator);
+
+        auto* item = menu.findChild<QAction*>(u"application.%1.%2"_s.arg(names.at(action)).arg(generator));
+        if (!item) return; // The load generator has changed since the card was drawn.
+        if (!item->isEnabled()) return showMessageBox(window(), item->text(), item->toolTip());
+        item->trigger();
     }
 
     void openClient(const CanvasClient& client) {
         const bool isGroup = client.kind == CanvasClient::Kind::group;
-        if (client.loadGenerator && !isGroup)
-            return cluster_.go(u"applications"_s, {format::id(*client.loadGenerator)});
+        if (!client.loadGenerators.empty() && !isGroup)
+            return cluster_.go(u"applications"_s, {format::id(client.loadGenerators.front())});
 
         cluster_.go(u"groups"_s, {isGroup ? u"group"_s : u"client"_s, qt(client.name)});
     }

@@ -1,5 +1,6 @@
 #include "ui/cluster/canvas_page/health_sentence.h"
 
+#include "analysis/progress.h"
 #include "analysis/text/cluster_text.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/models/problem_text.h"
@@ -33,7 +34,21 @@ QString healthyText(const api::Summary& summary, const api::ClusterRow& cluster)
         .arg(brokers, format::number(partitions));
 }
 
-/// What the verdict means for clients.
+/// A client can fail although the brokers would take its records: it may still wait for a former leader.
+/// Returns a sentence about such a client, or an empty string.
+QString failingClientText(const api::RowStore& rows, const std::vector<api::Problem>& problems,
+                          qint64 timeMs) {
+    for (const api::Problem& problem : problems)
+        if (problem.client && !api::is_notice(problem)) return textOf(problem, rows, timeMs).title + u'.';
+
+    for (const auto& [key, generator] : rows.load_generators) {
+        if (std::holds_alternative<api::ProducerPlan>(generator.plan) && api::is_stuck(rows, generator))
+            return HealthWords::tr("%1 gets no response.").arg(qt(generator.name));
+    }
+    return {};
+}
+
+/// What the verdict says about the brokers. It promises nothing about a client.
 QString verdictEffect(const api::Summary& summary, const api::ClusterRow& cluster) {
     switch (summary.verdict) {
     case api::Verdict::not_running:
@@ -45,8 +60,8 @@ QString verdictEffect(const api::Summary& summary, const api::ClusterRow& cluste
     case api::Verdict::at_risk:
     case api::Verdict::records_lost:
         return summary.partitions.count(api::PartitionState::at_min_isr) > 0
-                   ? HealthWords::tr("Writes continue, but one more failure could stop them.")
-                   : HealthWords::tr("Writes continue.");
+                   ? HealthWords::tr("The brokers accept writes, but one more failure could stop that.")
+                   : HealthWords::tr("The brokers accept writes.");
     case api::Verdict::unknown:
         return HealthWords::tr("Some data cannot be read from the cluster, so problems may be missing.");
     case api::Verdict::no_controller:
@@ -94,6 +109,9 @@ HealthSentence healthSentence(const api::RowStore& rows, const std::vector<api::
             others == 0 ? title
                         : HealthWords::tr("%1 (and %n similar problem(s))", nullptr, others).arg(title);
         text.prepend(cause + QStringLiteral(". "));
+
+        const QString client = failingClientText(rows, problems, timeMs);
+        if (summary.verdict <= api::Verdict::records_lost && !client.isEmpty()) text += u' ' + client;
     } else if (problem && summary.verdict <= api::Verdict::at_risk) {
         const bool isHealthy = summary.verdict == api::Verdict::healthy;
         const QString sentence =

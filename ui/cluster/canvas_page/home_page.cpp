@@ -10,8 +10,10 @@
 #include "ui/cluster/planner/planned_changes.h"
 #include "ui/cluster/planner/planning_actions.h"
 #include "ui/cluster/replay/replay_bar.h"
-#include "ui/core/bridge/clock.h"
+#include "ui/core/bridge/group_states.h"
 #include "ui/core/bridge/health.h"
+#include "ui/core/bridge/history/client_watch.h"
+#include "ui/core/bridge/history/recorded_clients.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/bridge/polling_focus.h"
 #include "ui/core/bridge/replay.h"
@@ -29,9 +31,10 @@ HomePage::HomePage(ClusterContext& cluster, QWidget* parent) : Page(parent), clu
     connectInspectors();
     followCluster();
 
-    connect(toolbar_, &CanvasToolbar::topicChosen, this, [this](const QString& topic) {
-        open({u"topic"_s, topic});
-        cluster_.navigator().replace({cluster_.key(), u"home"_s, {u"topic"_s, topic}});
+    connect(toolbar_, &CanvasToolbar::topicChosen, this, [this](const QString& topic) { choose(topic, {}); });
+    connect(&canvas_->groupPanel(), &GroupPanel::closeRequested, this, [this] { choose(qt(topic_), {}); });
+    connect(&canvas_->consumers(), &ClientRow::activated, this, [this](const CanvasClient& client) {
+        if (client.kind == CanvasClient::Kind::group) choose(qt(topic_), client.name);
     });
 
     refreshTimer_.setSingleShot(true);
@@ -67,6 +70,14 @@ void HomePage::connectInspectors() {
 
     connect(input, &CanvasInput::dismissed, partitionInspector_, &Inspector::dismiss);
     connect(input, &CanvasInput::dismissed, nodeInspector_, &Inspector::dismiss);
+}
+
+void HomePage::choose(const QString& topic, const std::string& group) {
+    QStringList path{u"topic"_s, topic};
+    if (!group.empty()) path << u"group"_s << qt(group);
+
+    open(path);
+    cluster_.navigator().replace({cluster_.key(), u"home"_s, path});
 }
 
 /// An open inspector follows the arrow keys.
@@ -111,14 +122,12 @@ void HomePage::followCluster() {
     connect(&Health::of(*bridge), &Health::changed, this, [this, bridge] {
         if (isVisible() && Replay::of(*bridge).isLive()) toolbar_->refreshHealth();
     });
+    connect(&Health::of(*bridge), &Health::clientsChanged, this, soon);
+    connect(&GroupStates::of(*bridge), &GroupStates::changed, this, later);
+    connect(&ClientWatch::of(*bridge), &ClientWatch::polled, this, later);
     connect(&PlannedChanges::of(*bridge), &PlannedChanges::changed, this, within(0ms));
     connect(&Replay::of(*bridge), &Replay::changed, this, within(40ms));
     connect(&Replay::of(*bridge), &Replay::liveChanged, this, &HomePage::refresh);
-
-    // Kafka has no API that lists the clients of a broker.
-    if (cluster_.isExternal()) return;
-    auto* poller = new PollerOf<api::DescribeTraffic>(cluster_, *this, api::DescribeTraffic{.window_s = 10});
-    poller->bind(&api::TrafficResponse::traffic, traffic_, later);
 }
 
 void HomePage::open(const QStringList& path) {
@@ -126,6 +135,8 @@ void HomePage::open(const QStringList& path) {
     if (path.value(0) == "topic"_L1) {
         topic_ = path.value(1).toStdString();
         isTopicSettled_ = true;
+        openGroup_ = path.value(2) == "group"_L1 ? path.value(3).toStdString() : std::string();
+        focusPolling();
     }
     refresh();
 
@@ -143,6 +154,7 @@ void HomePage::showEvent(QShowEvent* event) {
     Page::showEvent(event);
     refresh();
     focusPolling();
+    ClientWatch::of(cluster_.bridge()).poll();
 }
 
 void HomePage::hideEvent(QHideEvent* event) {
@@ -164,6 +176,7 @@ void HomePage::refreshWithin(std::chrono::milliseconds delay) {
 void HomePage::focusPolling() {
     api::SetPollingFocus focus;
     if (isVisible() && !topic_.empty()) focus.topics = {topic_};
+    if (isVisible() && !openGroup_.empty()) focus.groups = {openGroup_};
     PollingFocus::of(cluster_.bridge()).set(this, focus);
 }
 
@@ -194,22 +207,42 @@ void HomePage::refresh() {
                           .measure = settings::barMeasure.get(),
                           .timeMs = moment.timeMs(),
                           .isPast = !moment.isLive()};
-    std::vector<CanvasClient> clients;
     if (moment.isLive()) {
         options.preview = preview.get();
         options.startingBrokers = changes.startingBrokers();
-        routes_.observe(bridge.rows(), monotonicMs());
-        clients = canvasClientsOf({bridge.rows(), Health::of(bridge), traffic_, routes_}, topic_);
     }
 
     canvas_->setState(canvasStateOf(moment.rows(), options));
-    canvas_->setClients(clients);
+    refreshClients();
     canvas_->setAddDisabledReason(membershipDisabledReason(cluster_));
     toolbar_->setTopic(topic_);
     toolbar_->refreshHealth();
 
     // The canvas shows for how long an AZ has been cut off.
     if (!bridge.faults().empty()) refreshWithin(1s);
+}
+
+void HomePage::refreshClients() {
+    SessionBridge& bridge = cluster_.bridge();
+    const Replay& moment = Replay::of(bridge);
+    const std::optional<ClientActivity> activity =
+        moment.isLive() ? ClientWatch::of(bridge).observe()
+                        : moment.history().clients().activityAt(moment.moment());
+
+    const ClientActivity none;
+    const ClientSources sources{.rows = moment.rows(),
+                                .activity = activity ? *activity : none,
+                                .states = moment.isLive() ? &GroupStates::of(bridge) : nullptr,
+                                .topic = topic_,
+                                .openGroup = openGroup_};
+    const std::vector<CanvasClient> clients = canvasClientsOf(sources);
+
+    std::optional<CanvasGroup> group;
+    for (const CanvasClient& client : clients) {
+        if (!openGroup_.empty() && client.kind == CanvasClient::Kind::group && client.name == openGroup_)
+            group = canvasGroupOf(sources, client);
+    }
+    canvas_->setClients(clients, activity && !cluster_.isExternal(), std::move(group));
 }
 
 } // namespace ui

@@ -2,7 +2,6 @@
 // The Canvas page. It arranges the health sentence, the canvas, its inspectors and the replay bar, and
 // decides when they are refreshed. UI thread. Source: decisions 0158 and 0189.
 
-#include "ui/cluster/canvas/canvas_clients.h"
 #include "ui/cluster/canvas/canvas_state.h"
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page.h"
@@ -33,7 +32,8 @@ public:
     HomePage(ClusterContext& cluster, QWidget* parent = nullptr);
 
     /// {"topic", NAME} chooses a topic, or all if NAME is empty. {"topic", NAME, PARTITION} also marks a
-    /// partition, and {"plan"} opens the planned changes. An empty path keeps the choice.
+    /// partition, and {"topic", NAME, "group", GROUP} opens a group into its members. {"plan"} opens the
+    /// planned changes. An empty path keeps the choice.
     void open(const QStringList& path) override;
     /// Opens the list of topics.
     bool find() override;
@@ -47,19 +47,20 @@ protected:
 private:
     void build();
     void connectInspectors();
+    void choose(const QString& topic, const std::string& group);
     void followSelection();
     void followCluster();
     void focusPolling();
     void settleTopic();
     void refreshWithin(std::chrono::milliseconds delay);
     void refresh();
+    void refreshClients();
 
     ClusterContext& cluster_;
     /// Empty for all topics. It stays when another topic becomes busier, so that nothing moves by itself.
     std::string topic_;
     bool isTopicSettled_ = false; ///< The user has chosen it, or records have been seen to arrive.
-    std::vector<api::TopicTraffic> traffic_;
-    ClientRoutes routes_;
+    std::string openGroup_;       ///< Empty if none is open.
 
     CanvasToolbar* toolbar_ = nullptr;
     AzCanvas* canvas_ = nullptr;

@@ -3,6 +3,7 @@
 #include "api/commands/fault_commands.h"
 #include "ui/cluster/faults/what_if_dialog.h"
 #include "ui/cluster/partitions/replica_sync.h"
+#include "ui/cluster/partitions/unclean_election.h"
 #include "ui/cluster/planner/planning_actions.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/bridge/replay.h"
@@ -43,16 +44,46 @@ FactList::Facts partitionFacts(const api::RowStore& rows, const api::PartitionRo
     return facts;
 }
 
-QString divergentTailsText(const api::RowStore& rows, const api::PartitionRow& row) {
+/// Whether the broker was fenced while it led the partition, and has not rejoined the ISR since.
+bool wasFencedAsLeader(const Replay& moment, const api::PartitionKey& key, std::int32_t broker) {
+    const qint64 shownMs = moment.timeMs();
+    for (const api::Event& event : moment.history().events() | std::views::reverse) {
+        const auto* isr = std::get_if<api::IsrChanged>(&event.body);
+        const auto* election = std::get_if<api::LeaderChanged>(&event.body);
+        const auto concerns = [&](const auto* body) {
+            return body && event.time_ms <= shownMs && body->partition == key.partition &&
+                   body->topic == key.topic;
+        };
+
+        if (concerns(isr) && api::contains(isr->after, broker) && !api::contains(isr->before, broker))
+            return false;
+        if (concerns(election) && election->from == broker)
+            return election->reason == api::LeaderChangeReason::broker_fenced;
+    }
+    return false;
+}
+
+QString divergentTailsText(const Replay& moment, const api::PartitionRow& row) {
+    const api::Reach reach(moment.rows());
+
     QStringList sentences;
     for (const std::int32_t broker : row.replicas) {
-        const std::optional<ReplicaLog> log = replicaLogOf(rows, row, broker, nullptr);
-        if (!log || log->divergent == 0) continue;
+        const std::optional<ReplicaLog> log = replicaLogOf(moment.rows(), row, broker, nullptr);
+        const bool isAway =
+            row.leader >= 0 && api::replica_state(row, broker, reach) == api::ReplicaState::offline;
 
-        sentences << PartitionInspector::tr("Broker %1 has %2 record(s) that the leader lacks. It will "
-                                            "truncate its log when it returns.",
-                                            nullptr, format::plural(log->divergent))
-                         .arg(format::id(broker), format::number(log->divergent));
+        if (log && log->divergent > 0) {
+            sentences
+                << PartitionInspector::tr(
+                       "Broker %1 has at least %2 record(s) that the leader lacks. When it returns, it "
+                       "truncates them, and any writes that reach it before it learns of the new leader.",
+                       nullptr, format::plural(log->divergent))
+                       .arg(format::id(broker), format::number(log->divergent));
+        } else if (isAway && wasFencedAsLeader(moment, row.key, broker)) {
+            sentences << PartitionInspector::tr("Broker %1 was the leader, and may have records that the new "
+                                                "leader lacks. It will truncate them when it returns.")
+                             .arg(format::id(broker));
+        }
     }
     return sentences.join(u'\n');
 }
@@ -112,6 +143,11 @@ PartitionInspector::PartitionInspector(ClusterContext& cluster, QWidget* parent)
     column->addWidget(facts_ = new FactList(details_));
     column->addWidget(sync_ = new ReplicaSync(details_));
     column->addWidget(tails_ = makeNote("divergentTails", style::Tone::bad, details_));
+    column->addWidget(uncleanNote_ = makeNote("uncleanLoss", style::Tone::normal, details_));
+    uncleanButton_ = makeButton(tr("Unclean election…"), "uncleanElection", details_, [this] {
+        if (key_) promptUncleanElection(cluster_, *key_, this);
+    });
+    column->addWidget(uncleanButton_, 0, Qt::AlignLeft);
     column->addWidget(eventsTitle_ = makeLabel(tr("What happened"), details_, style::Text::strong));
     column->addWidget(events_ = makeNote("partitionEvents", style::Tone::normal, details_));
     events_->setFont(style::font(style::Text::caption));
@@ -188,7 +224,12 @@ void PartitionInspector::refresh() {
 
     facts_->set(partitionFacts(rows, row));
     sync_->setPartition(rows, row, moment.isLive() ? &LagHistory::of(cluster_.bridge()) : nullptr);
-    setOptionalText(tails_, divergentTailsText(rows, row));
+    setOptionalText(tails_, divergentTailsText(moment, row));
+
+    setOptionalText(uncleanNote_, moment.isLive() ? uncleanElectionText(rows, row.key) : QString());
+    uncleanButton_->setHidden(uncleanNote_->isHidden());
+    enableUnless(uncleanButton_, reassignDisabledReason(cluster_));
+
     setOptionalText(events_, partitionEventsText(moment, row));
     eventsTitle_->setHidden(events_->isHidden());
 }

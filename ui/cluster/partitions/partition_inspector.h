@@ -31,6 +31,8 @@ private:
     FactList* facts_ = nullptr;
     ReplicaSync* sync_ = nullptr;
     QLabel* tails_ = nullptr;
+    QLabel* uncleanNote_ = nullptr;
+    QPushButton* uncleanButton_ = nullptr;
     QLabel* eventsTitle_ = nullptr;
     QLabel* events_ = nullptr;
     QTimer refreshTimer_;

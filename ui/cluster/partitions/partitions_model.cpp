@@ -332,7 +332,7 @@ QVariant PartitionsModel::headerData(int section, Qt::Orientation orientation, i
     if (role == Qt::ToolTipRole && section == epoch) return tr("Leader epoch");
     if (role == Qt::ToolTipRole && section == replicas) {
         return tr("In assignment order. ★ preferred leader; filled: leader; outlined: in sync; hatched: "
-                  "catching up; dashed ✕: offline. The colour shows the AZ");
+                  "out of sync; dashed ✕: offline. The colour shows the AZ");
     }
 
     if (role != Qt::DisplayRole) return {};

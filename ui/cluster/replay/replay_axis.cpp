@@ -22,7 +22,7 @@ int replayLabelRank(const ReplayStep& step) {
     if (step.kind == Kind::fault || step.kind == Kind::recordsLost) return 4;
     if (step.kind == Kind::failover || step.kind == Kind::faultLifted) return 3;
     if (step.kind == Kind::brokersAdded || step.kind == Kind::brokersRemoved) return 2;
-    return step.kind == Kind::brokerState ? 0 : 1;
+    return step.kind == Kind::brokerState || step.kind == Kind::rebalance ? 0 : 1;
 }
 
 /// The row of labels under the axis. A label that finds no free place is left out.
@@ -222,7 +222,11 @@ void ReplayAxis::paintMarks(QPainter& painter) const {
     for (const Mark& mark : all) {
         const qreal radius = mark.steps.size() > 1 ? 5 : 4;
         painter.setBrush(colorsOf(replaySeverity(*mark.main)).shape);
-        painter.drawEllipse(QPointF(mark.x, plot().bottom() + 0.5), radius, radius);
+        const QPointF center(mark.x, plot().bottom() + 0.5);
+        if (mark.main->kind == ReplayStep::Kind::rebalance)
+            painter.drawPolygon(QPolygonF({{0, -6}, {6, 0}, {0, 6}, {-6, 0}}).translated(center));
+        else
+            painter.drawEllipse(center, radius, radius);
     }
 
     const qreal top = plot().bottom() + 5;

@@ -1,5 +1,7 @@
 #include "ui/cluster/replay/replay_text.h"
 
+#include "ui/core/bridge/internal_items.h"
+
 #include <QCoreApplication>
 #include <QStringList>
 
@@ -59,6 +61,10 @@ public:
                                                                                     : sentence();
         case Kind::faultLifted:
             return sentence();
+        case Kind::rebalance:
+            return step_.events > 1
+                       ? tr("%n rebalance(s)", nullptr, step_.events)
+                       : tr("Rebalance of %1").arg(readableName(first<api::GroupRebalanced>().group));
         default:
             return mergedSentence();
         }
@@ -193,6 +199,9 @@ private:
                       step_.partitions);
         case Kind::reassignment:
             return reassignments();
+        case Kind::rebalance:
+            return tr("%1 (and %n more rebalance(s))", nullptr, step_.events - 1)
+                .arg(eventMessage(step_.event));
         case Kind::topicsCreated:
             return tr("%n topic(s) were created", nullptr, step_.events);
         case Kind::topicsDeleted:

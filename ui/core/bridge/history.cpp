@@ -2,6 +2,8 @@
 
 #include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/data_status.h"
+#include "ui/core/bridge/history/client_watch.h"
+#include "ui/core/bridge/history/recorded_clients.h"
 
 #include <algorithm>
 #include <numeric>
@@ -44,7 +46,8 @@ History& History::of(SessionBridge& bridge) {
     return *new History(bridge);
 }
 
-History::History(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge), openedMs_(wallMs()) {
+History::History(SessionBridge& bridge)
+    : QObject(&bridge), bridge_(bridge), openedMs_(wallMs()), clients_(std::make_unique<RecordedClients>()) {
     sampleTimer_.setSingleShot(true);
     sampleTimer_.setInterval(1000);
     connect(&sampleTimer_, &QTimer::timeout, this, &History::sample);
@@ -65,6 +68,8 @@ History::History(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge), ope
     hasRows_ = !bridge_.brokers().empty();
 }
 
+History::~History() = default;
+
 void History::followClock(qint64 nowMs) {
     constexpr qint64 tolerance_ms = 1000;
     if (nowMs + tolerance_ms >= latest_ / moments_per_ms) return;
@@ -73,6 +78,7 @@ void History::followClock(qint64 nowMs) {
     const Moment by = byMs * moments_per_ms;
     rows_.shift(by);
     logs_.shift(by);
+    clients_->shift(by);
     steps_.shift(by);
     latest_ += by;
 
@@ -102,6 +108,7 @@ Moment History::present() const {
 void History::seek(PastRows& past, Moment moment) const {
     rows_.seek(past, std::clamp(moment, start(), latest_));
     logs_.seek(past.rows, past.moment);
+    clients_->seek(past.rows, past.moment);
 }
 
 // ---- Recording
@@ -148,6 +155,8 @@ History::EventPosition History::record(const api::Event& event) {
     // The rows have the last word, so that a misread event cannot outlast its drain.
     if (rows_.added() != versions) touched_.topics = touched_.allPartitions = true;
     if (std::holds_alternative<api::FaultStarted>(event.body)) recordFaultPeriod(true);
+    if (const auto* rebalance = std::get_if<api::GroupRebalanced>(&event.body))
+        clients_->recordRebalance(*rebalance, moment);
 
     // The state of an external cluster is only that of the connection to it.
     if (bridge_.cluster().external && std::holds_alternative<api::ClusterStateChanged>(event.body))
@@ -219,6 +228,10 @@ void History::sample() {
     rows_.recordNodes(bridge_.rows(), nextMoment(nowMs), RecordedRows::Measurements::sampled);
     logs_.sample(bridge_.rows(), latest_, shownTopic_);
     throughput_.push_back({latest_ / moments_per_ms, totalBytesIn(bridge_.rows(), nowMs)});
+
+    ClientWatch& watch = ClientWatch::of(bridge_);
+    clients_->sample(bridge_.rows(), watch.observe(), latest_);
+    watch.pollIfDue();
 }
 
 void History::prune() {
@@ -237,6 +250,7 @@ void History::prune() {
 
     rows_.forgetBefore(start());
     logs_.forgetBefore(start());
+    clients_->forgetBefore(start());
     steps_.forgetBefore(start());
 
     const qint64 startMs = start() / moments_per_ms;

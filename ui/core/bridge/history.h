@@ -7,8 +7,11 @@
 #include "ui/core/bridge/session_bridge.h"
 
 #include <deque>
+#include <memory>
 
 namespace ui {
+
+class RecordedClients;
 
 class History : public QObject {
     Q_OBJECT
@@ -36,6 +39,7 @@ public:
 
     /// Returns the bridge's instance, which is created on first use and owned by the bridge.
     static History& of(SessionBridge& bridge);
+    ~History() override;
 
     /// Oldest first. `firstNumber` is the sequence number of the first retained event.
     const std::deque<api::Event>& events() const { return events_; }
@@ -52,6 +56,7 @@ public:
     Moment present() const;
     /// Updates `past` to the rows at `moment`, or at the nearest recorded one.
     void seek(PastRows& past, Moment moment) const;
+    const RecordedClients& clients() const { return *clients_; }
     const std::deque<ReplayStep>& steps() const { return steps_.all(); }
     const std::deque<Throughput>& throughput() const { return throughput_; }
     const std::deque<FaultPeriod>& faultPeriods() const { return faultPeriods_; }
@@ -103,6 +108,7 @@ private:
 
     RecordedRows rows_;
     RecordedLogs logs_;
+    std::unique_ptr<RecordedClients> clients_;
     std::string shownTopic_;
     ReplaySteps steps_;
     std::deque<Throughput> throughput_;

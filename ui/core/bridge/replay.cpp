@@ -111,7 +111,11 @@ void Replay::showEvent(quint64 number) {
 
     const History::EventPosition position = history_.positionOf(number);
     const auto merged = std::ranges::find(history_.steps(), position.step, &ReplayStep::id);
-    if (merged != history_.steps().end()) return seek(merged->last);
+
+    // A later rebalance of the same step may have changed the assignment again.
+    const bool isOwnStep = merged == history_.steps().end() ||
+                           (merged->kind == ReplayStep::Kind::rebalance && merged->events > 1);
+    if (!isOwnStep) return seek(merged->last);
 
     ReplayStep single;
     single.first = single.last = position.moment;

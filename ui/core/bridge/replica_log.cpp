@@ -124,9 +124,11 @@ QString logDescription(const ReplicaLog& log) {
         parts << ReplicaLogText::tr("last known log end offset %1").arg(format::id(log.end + log.divergent));
     if (log.behind > 0) parts << behindText(log);
     if (log.divergent > 0)
-        parts << ReplicaLogText::tr("%1 to be truncated").arg(format::number(log.divergent));
+        parts << ReplicaLogText::tr("at least %1 to be truncated").arg(format::number(log.divergent));
 
     parts << ReplicaLogText::tr("high watermark %1").arg(format::id(log.highWatermark));
+    if (log.end > log.highWatermark)
+        parts << ReplicaLogText::tr("%1 beyond it").arg(format::number(log.end - log.highWatermark));
     if (log.committed) parts << ReplicaLogText::tr("committed offset %1").arg(format::id(*log.committed));
     return parts.join(u", "_s);
 }

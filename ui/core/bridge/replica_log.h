@@ -9,10 +9,12 @@
 namespace ui {
 
 struct ReplicaLog {
-    std::int64_t end = 0;       ///< The end of the part that it shares with the leader.
-    std::int64_t divergent = 0; ///< The records after `end`, which it will truncate.
-    std::int64_t behind = 0;    ///< The records of the leader that it lacks.
-    bool isEstimate = false;    ///< Kafka reports only the size of a replica that is out of sync.
+    std::int64_t end = 0; ///< The end of the part that it shares with the leader.
+    /// The records after `end`, which it will truncate. It is a lower bound, because a former leader accepts
+    /// writes until it learns of its successor.
+    std::int64_t divergent = 0;
+    std::int64_t behind = 0; ///< The records of the leader that it lacks.
+    bool isEstimate = false; ///< Kafka reports only the size of a replica that is out of sync.
 
     // These are the same for all replicas of a partition.
     std::int64_t highWatermark = 0;

@@ -45,7 +45,7 @@ QString ReplicaChip::role() const {
     case Kind::in_sync:
         return Chips::tr("in sync");
     case Kind::catching_up:
-        return Chips::tr("catching up");
+        return Chips::tr("out of sync");
     case Kind::offline:
         return Chips::tr("offline");
     }

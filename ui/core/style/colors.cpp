@@ -104,17 +104,23 @@ void setColors(const Colors& colors) {
 }
 
 const AzColors& azColors(int index) {
+    // Magenta, sky blue, indigo and the color of text follow the four in Colors.
+    static const std::array onLight{AzColors{rgb(0xb5368f), rgb(0xfaebf5), rgb(0x9c2a7a)},
+                                    AzColors{rgb(0x3f8ae0), rgb(0xeaf3fd), rgb(0x1f66b8)},
+                                    AzColors{rgb(0x5a32b0), rgb(0xefebfa), rgb(0x5a32b0)},
+                                    AzColors{rgb(0x1f2733), rgb(0xe7eaef), rgb(0x1f2733)}};
+    static const std::array onDark{AzColors{rgb(0xf08cd0), rgb(0x2d1c29), rgb(0xf08cd0)},
+                                   AzColors{rgb(0xa9d1ff), rgb(0x1c2836), rgb(0xa9d1ff)},
+                                   AzColors{rgb(0x9580f5), rgb(0x201d35), rgb(0xa593f7)},
+                                   AzColors{rgb(0xe6eaf0), rgb(0x262d38), rgb(0xe6eaf0)}};
+
+    const auto place = static_cast<std::size_t>(index < 0 ? 0 : index % seriesColorCount);
     const Colors& c = colors();
-    return c.az[static_cast<std::size_t>(index < 0 ? 0 : index) % c.az.size()];
+    return place < c.az.size() ? c.az[place] : (c.dark ? onDark : onLight)[place - c.az.size()];
 }
 
 QColor seriesColor(int index) {
-    constexpr std::array<QRgb, 4> onLight{0xb5368f, 0x3f8ae0, 0x5a32b0, 0x1f2733};
-    constexpr std::array<QRgb, 4> onDark{0xf08cd0, 0xa9d1ff, 0x9580f5, 0xe6eaf0};
-
-    const auto place = static_cast<std::size_t>(index % seriesColorCount);
-    const Colors& c = colors();
-    return place < c.az.size() ? c.az[place].line : QColor((c.dark ? onDark : onLight)[place - c.az.size()]);
+    return azColors(index).line;
 }
 
 int azIndex(const std::string& name) {

@@ -49,10 +49,10 @@ const Colors& darkColors();
 /// Called only by Theme.
 void setColors(const Colors& colors);
 
-/// The colors of the AZ at `index`. They repeat after four AZs.
+/// The colors of the AZ at `index`. They repeat after seriesColorCount AZs.
 const AzColors& azColors(int index);
 inline constexpr int seriesColorCount = 8;
-/// The color of a line in a chart. The first four are those of the AZs.
+/// The color of a line in a chart. It is that of the AZ at `index`.
 QColor seriesColor(int index);
 /// "a" is 0, "b" is 1. Longer names use their last character, so an AZ's color is stable.
 int azIndex(const std::string& name);

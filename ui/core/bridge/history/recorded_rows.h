@@ -1,8 +1,8 @@
 #pragma once
 // The past states of a cluster's nodes, links, faults, topics and replica placement. Rows arrive coalesced,
-// so the states between two drains come from the events. RecordedLogs has the offsets. Clients,
-// load generators and the sizes and rates of topics are not recorded. A value; any thread. Source: decision
-// 0159.
+// so the states between two drains come from the events. RecordedLogs has the offsets, and
+// RecordedClients the clients. The sizes and rates of topics are not recorded. A value; any thread. Source:
+// decision 0159.
 
 #include "api/events/events.h"
 #include "api/rows/row_store.h"

@@ -117,6 +117,9 @@ struct ReplaySteps::Classifier {
         return Classified{Kind::topicsDeleted, 0, Trend::intervention};
     }
     Result operator()(const api::RecordsLost&) const { return Classified{Kind::recordsLost}; }
+    Result operator()(const api::GroupRebalanced& event) const {
+        return isGroupHidden(event.group) ? Result() : Classified{Kind::rebalance};
+    }
     Result operator()(const api::PartitionsAdded&) const { return Classified(); }
     Result operator()(const api::ControllerElected&) const {
         return Classified{.fault = rows.faultOf({api::NodeKind::controller, rows.formerController()})};

@@ -25,6 +25,7 @@ struct ReplayStep {
         reassignment,
         topicsCreated,
         topicsDeleted,
+        rebalance,
         gap, ///< Events were dropped.
     };
 
