@@ -86,7 +86,11 @@ steps:
         shell: ripariumctl consume orders --format '%o\n' | wc -l
 
   - title: Scale out
-    text: 'When a member joins or leaves, the group **rebalances**: it divides the work among its members again.'
+    text: >-
+      The canvas shows the members of `billing` below the brokers, each with its partitions.
+
+
+      When a member joins or leaves, the group **rebalances**: it divides the work among its members again.
     predict:
       question: How will four members share three partitions?
       choices:
@@ -97,11 +101,11 @@ steps:
       explanation: >-
         A partition belongs to one member of a consumer group, which keeps its records in order. So the partition count
         limits the parallelism. An idle member can take over when another fails.
-    task: Start more consumers of `orders`, until `billing` has four members.
+    task: Click **Add member** until `billing` has four members. Watch the partitions move after each click.
     hint: >-
-      Click **Start consumers…** again, with the same group. Then open `billing` on **Applications → Groups and clients** to see the
-      assignment.
-    page: applications
+      **Add member** is below the members on the canvas of **Cluster**. **Details** opens the group's page. Click a rebalance
+      there, under **Who read which partition**, to see its cause, its pause and the partitions that moved.
+    page: home/topic/orders/group/billing
     check:
       - {run: group list, in: '$[*]', until: $.group == "billing" && $.members >= 4 && $.state == "Stable"}
     compare:
@@ -125,7 +129,7 @@ steps:
         until: $.group == "billing"
         show: $.members
       - label: Readers of partitions 0, 1 and 2
-        shell: ripariumctl group describe billing | tail -n +3 | tr -s ' ' | cut -d ' ' -f 6 | paste -s -d ' '
+        shell: ripariumctl group describe billing | sed -n 3,5p | tr -s ' ' | cut -d ' ' -f 6 | paste -s -d ' '
 
   - title: The application goes down
     text: Producers do not know who reads their records. They keep writing while the consumers are down.
@@ -139,11 +143,11 @@ steps:
       explanation: >-
         The brokers keep the offsets in `__consumer_offsets`. By default they expire 7 days after the last member has
         left. Until then, the group resumes where it stopped.
-    task: Stop all consumers of `billing`. Then produce one record to `orders`.
+    task: Stop the members of `billing` one by one, and watch the others take over. Then produce one record to `orders`.
     hint: >-
-      Right-click each consumer and choose **Stop**. A killed one stays a member until its session times out.
+      Click **Stop** on each member. A killed one stays a member until its session times out.
       Ctrl+Shift+P opens **Produce**.
-    page: applications
+    page: home/topic/orders/group/billing
     check:
       - {run: group describe billing, until: '$[0].state == "Empty" && $[0].lag > 0'}
     compare:
@@ -210,8 +214,8 @@ steps:
 
       A replay is safe only if processing is **idempotent**: billing must replace an invoice, and not send another one.
     task: Consume `orders` in the group `billing` until the lag is 0 again.
-    hint: Right-click a stopped consumer and choose **Start again**.
-    page: applications
+    hint: Click **Add member**, and watch the triangles of the committed offsets move along the logs.
+    page: home/topic/orders/group/billing
     check:
       - {run: group describe billing, until: '$[0].lag == 0'}
     compare:

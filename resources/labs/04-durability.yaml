@@ -82,7 +82,7 @@ steps:
         `acks=all` means all in-sync replicas. Broker 3 has left the ISR, and the other two still meet the minimum.
     task: Stop or kill broker 3.
     hint: On the canvas of **Cluster**, right-click broker 3 and choose **Stop gracefully**.
-    page: home
+    page: home/topic/payments
     check:
       - {run: status, until: '$.brokers[2].state != "online" && $.partitions.at_min_isr >= 2'}
     compare:
@@ -119,7 +119,7 @@ steps:
         delivery timeout. The record with `acks=1` was acknowledged with a single copy.
     task: Stop or kill broker 2 as well. The lab then tries both kinds of write, for up to 20 seconds.
     hint: Right-click broker 2 and choose **Stop gracefully**.
-    page: home
+    page: home/topic/payments
     check:
       - run: status
         until: $.brokers_online == 1 && $.brokers[0].state == "online" && $.partitions.under_min_isr >= 2
@@ -198,7 +198,7 @@ steps:
         The producers find the new leader only when their requests time out, after about a minute.
     task: Cut off AZ a.
     hint: On the canvas of **Cluster**, right-click AZ a and choose **Cut off**.
-    page: home
+    page: home/topic/payments
     check:
       - {run: status, until: '$.azs[0].cut && $.brokers[0].state != "online" && $.brokers[0].leaders == 0'}
     compare:
@@ -242,7 +242,7 @@ steps:
         they vanish without an error. With `acks=all` they were not, so the producer sent them again.
     task: Reconnect AZ a. The lab then compares the acknowledgements with the topics.
     hint: Choose **Cluster → Faults → Undo all faults**. **Monitoring → Events** then shows the truncation.
-    page: home
+    page: home/topic/payments
     check:
       - {run: status, until: $.brokers_online >= 3 && $.partitions.healthy == $.partitions.total}
     compare:

@@ -66,7 +66,7 @@ steps:
         MSK, it would be offline for the minutes that its broker needs to restart.
     task: Run a rolling restart that keeps each broker down for 10 seconds, and watch until it ends.
     hint: Choose **Cluster → Faults → Rolling restart (MSK maintenance)…**, and keep each broker down **for 10 seconds**.
-    page: home
+    page: home/topic/orders
     check:
       - {run: cluster events, until: $.event == "maintenance_changed" && $.step == "finished"}
     compare:

@@ -144,6 +144,13 @@ class BuiltIn(LabTest):
             (source,) = ROOT.glob(f'ui/**/{page}_page.cpp')
             self.assertIn(f'"{tab}"', source.read_text(encoding='utf-8'))
 
+    def test_the_canvas_shows_the_topic_that_a_lab_with_several_names(self):
+        for name, lab in LABS.items():
+            topics = [topic['name'] for topic in lab.get('topics', [])]
+            for page, *path in (step['page'].split('/') for step in lab['steps']):
+                if page == 'home' and len(topics) > 1:
+                    self.assertIn(path[:2], [['topic', topic] for topic in topics], name)
+
     def test_each_check_fails_before_its_solution_and_passes_after_it(self):
         """labs_slow_test.py verifies every lab."""
         self.assertIn('Partition of the new record: 3', self.ctl('lab', 'verify', 'keys'))
