@@ -103,28 +103,7 @@ ClientHealth judge_stall(const ClientEvidence& client, const StallEvidence& stal
             .az = stall.az};
 }
 
-/// Lag rises between any two commits, so only the lag at commits shows a trend.
-bool lag_grows(const std::vector<GroupEvidence::Commit>& commits) {
-    constexpr std::size_t min_commits = 4;
-    constexpr double min_behind_s = 10, min_shortfall = 0.1;
-    if (commits.size() < min_commits) return false;
-
-    const auto &first = commits.front(), &recent = commits[commits.size() - 3], &last = commits.back();
-    const auto consumed = static_cast<double>(last.offsets - first.offsets);
-    const double rate = consumed / static_cast<double>(last.time_s - first.time_s);
-
-    const bool keeps_rising = first.lag < recent.lag && recent.lag < last.lag;
-    return consumed > 0 && keeps_rising &&
-           static_cast<double>(last.lag - first.lag) > min_shortfall * consumed &&
-           static_cast<double>(last.lag) > min_behind_s * rate;
-}
-
 ClientHealth judge_lag(const GroupEvidence& group) {
-    // A transaction marker at the end of a partition leaves a lag of 1 that no consumer removes.
-    if (group.lag <= group.partitions) return {};
-
-    if (!lag_grows(group.commits)) return {};
-
     return {.state = ClientState::degraded,
             .cause = ClientCause::lag_growing,
             .amount = group.lag,

@@ -37,15 +37,10 @@ struct StallEvidence {
     bool in_metadata = false;     ///< The last metadata that the client received lists the broker.
 };
 
-/// A group that the client is active in.
+/// A group that the client is active in, and that falls behind.
 struct GroupEvidence {
-    struct Commit {
-        std::int64_t time_s = 0, lag = 0;
-        std::int64_t offsets = 0; ///< The sum of the committed offsets.
-    };
     std::string group;
-    std::int64_t lag = 0, partitions = 0;
-    std::vector<Commit> commits; ///< The latest ones, oldest first and at least five seconds apart.
+    std::int64_t lag = 0;
 };
 
 struct ClientEvidence {

@@ -3,6 +3,7 @@
 // not show that: a client fetches ahead of what it has processed, and may then not fetch for minutes. Times
 // are milliseconds on one clock. No I/O; one thread.
 
+#include "analysis/offset_history.h"
 #include "api/rows/row_store.h"
 
 namespace api {
@@ -20,18 +21,7 @@ public:
                                std::int64_t now_ms) const;
 
 private:
-    struct Commit {
-        std::int64_t time_ms = 0;
-        double offsets = 0; ///< Their sum, which clients could make overflow an integer.
-    };
-    struct History {
-        std::size_t partitions = 0;
-        Commit first; ///< When the offsets were first seen, which is not when they were committed.
-        std::vector<Commit> commits; ///< Oldest first. Older ones are thinned out.
-
-        void add(std::size_t partition_count, Commit now);
-    };
-    std::map<std::string, std::map<std::string, History>> histories_; ///< By group and topic.
+    std::map<std::string, std::map<std::string, OffsetHistory>> histories_; ///< By group and topic.
 };
 
 } // namespace api

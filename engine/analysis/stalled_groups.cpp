@@ -10,7 +10,7 @@ namespace api {
 
 namespace {
 
-constexpr std::int64_t overdue_age_ms = 60'000, abandoned_age_ms = 86'400'000;
+constexpr std::int64_t abandoned_age_ms = 86'400'000;
 
 const DataStatus* poll_status(const ClusterRow& cluster, DataKind kind) {
     if (!cluster.external) return nullptr;
@@ -43,7 +43,7 @@ consumed_partitions(const GroupRow& row, const std::vector<std::string>& topics,
 
 std::vector<PartitionKey> uncommitted_partitions(const GroupRow& group, const RowStore& rows) {
     std::vector<PartitionKey> keys;
-    for (const auto& [key, commit] : consumed_partitions(group, group.assigned_topics, rows)) {
+    for (const auto& [key, commit] : consumed_partitions(group, group.assigned_topics(), rows)) {
         const PartitionRow& partition = rows.partitions.at(key);
         if (!commit && partition.high_watermark > partition.log_start_offset) keys.push_back(key);
     }
@@ -156,7 +156,7 @@ void GroupWatch::set_running(Watched& group, bool is_running) const {
 
 void GroupWatch::track(Watched& group, const GroupRow& row, const RowStore& rows, const Reach& reach) const {
     // A member that crashes on a record keeps losing its assignment.
-    if (!row.assigned_topics.empty()) group.topics = row.assigned_topics;
+    if (auto topics = row.assigned_topics(); !topics.empty()) group.topics = std::move(topics);
 
     const auto partitions = consumed_partitions(row, group.topics, rows);
     std::erase_if(group.positions, [&](const auto& entry) { return !partitions.contains(entry.first); });

@@ -33,6 +33,8 @@ struct StalledGroup {
 /// A group that is catching up has old records too. It commits within this time, which is just above the
 /// default auto.commit.interval.ms.
 inline constexpr std::int64_t commit_wait_ms = 6'000;
+/// No group has stalled at a record that is younger.
+inline constexpr std::int64_t overdue_age_ms = 60'000;
 
 /// The ages of the records at which groups stand in one partition. Earlier offsets arrived earlier, so a
 /// binary search dates any number of groups.

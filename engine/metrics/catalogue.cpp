@@ -124,7 +124,7 @@ std::vector<Metric> enhanced_monitoring_metrics() {
         {"OffsetLag", per_topic_per_partition, partition, count,
          "The high watermark minus the group's committed offset."},
         {"EstimatedTimeLag", per_topic_per_partition, partition, seconds,
-         "Estimated time for the group to catch up, at the rate of its last commits. "
+         "Estimated time to drain the partition's lag, at the rate of its last commits. "
          "Absent until a rate is known."},
         {"ActiveBrokerCount", riparium, cluster, count, "Brokers that are online and report metrics."},
         {"InactiveBrokerCount", riparium, cluster, count, "Brokers that are offline or report no metrics."},
@@ -135,6 +135,19 @@ std::vector<Metric> enhanced_monitoring_metrics() {
          "Time that a Produce request waits for the log and for replicas."},
         {"RequestsPerSec", riparium, broker, per_second, "Completed requests of all types."},
         {"LogSizeBytes", riparium, broker_and_topic, bytes, "Size of the log segments of all replicas."},
+        {"GroupLag", riparium, whole_group, count,
+         "Records that the group has yet to read, including partitions in which it has not committed yet."},
+        {"GroupReadPerSec", riparium, whole_group, per_second,
+         "Records that the group has committed, averaged over 30 seconds."},
+        {"GroupWrittenPerSec", riparium, whole_group, per_second,
+         "Records written to the group's partitions, averaged over 30 seconds."},
+        {"GroupCatchUpTime", riparium, whole_group, seconds,
+         "The lag divided by how much faster the group reads than records arrive. Absent if that is never or "
+         "unknown."},
+        {"ShareRecordsInFlight", riparium, whole_group, count,
+         "Records that the members of a share group have acquired, and not yet acknowledged."},
+        {"ShareRedeliveriesPerSec", riparium, whole_group, per_second,
+         "Records that a share group gets again, because they were released or their lock expired."},
     };
 }
 
@@ -249,7 +262,7 @@ bool Metric::has(api::Dimension dimension) const {
     case api::Dimension::broker:
         return subject == Subject::broker || subject == Subject::broker_and_topic;
     case api::Dimension::topic:
-        return subject >= Subject::broker_and_topic;
+        return subject >= Subject::broker_and_topic && subject != Subject::whole_group;
     case api::Dimension::group:
         return subject >= Subject::group;
     case api::Dimension::partition:

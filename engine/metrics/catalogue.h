@@ -10,8 +10,8 @@
 namespace metrics {
 
 enum class Unit { count, per_second, bytes, bytes_per_second, percent, share, milliseconds, seconds };
-/// The entity that a metric describes.
-enum class Subject { cluster, broker, broker_and_topic, group, partition };
+/// The entity that a metric describes. `group` is a group on one topic.
+enum class Subject { cluster, broker, broker_and_topic, group, partition, whole_group };
 /// How several series are aggregated into one.
 enum class Aggregation { sum, largest, smallest };
 

@@ -14,8 +14,6 @@ constexpr std::int64_t occurrence_pause_s = 60;
 constexpr std::int64_t group_activity_s = 15;
 /// A member that waits for a rebalance sends nothing, for up to the default max.poll.interval.ms.
 constexpr std::int64_t rebalance_wait_s = 300;
-constexpr std::int64_t min_commit_spacing_s = 5;
-constexpr std::size_t max_commits = 12;
 
 void shorten_text(std::string& text) {
     constexpr std::size_t max_bytes = 500;
@@ -63,29 +61,6 @@ void DenialHistory::add(std::int64_t tick, api::AccessRefused denial) {
     for (std::string* text : {&denial.client_id, &denial.principal, &denial.detail}) shorten_text(*text);
     if (denial.resource) shorten_text(denial.resource->name);
     latest = std::move(denial);
-}
-
-void GroupHistory::add(std::int64_t tick, const api::GroupRow& row, std::int64_t lag) {
-    std::uint64_t sum = 0; // Clients can commit any offset, so the sum may wrap.
-    for (const api::GroupOffset& at : row.offsets) sum += static_cast<std::uint64_t>(at.offset);
-    const auto now = static_cast<std::int64_t>(sum & (std::numeric_limits<std::int64_t>::max)());
-    const std::int64_t before = std::exchange(offsets, now);
-
-    evidence.group = row.id;
-    evidence.lag = lag;
-    evidence.partitions = std::ssize(row.offsets);
-    const bool caught_up = lag <= evidence.partitions;
-
-    auto& recent = evidence.commits;
-    if (caught_up || now < before) recent.clear();
-
-    // A trend ends when the commits do. api::GroupWatch judges such a group.
-    constexpr std::int64_t max_commit_gap_s = 80;
-    if (!recent.empty() && tick - recent.back().time_s > max_commit_gap_s) recent.clear();
-    if (before < 0 || now == before) return;
-    if (!recent.empty() && tick - recent.back().time_s < min_commit_spacing_s) return;
-    if (recent.size() == max_commits) recent.erase(recent.begin());
-    recent.push_back({tick, lag, now});
 }
 
 void ClientHistory::add(std::int64_t tick, std::int32_t broker, const ClientSample& sample) {

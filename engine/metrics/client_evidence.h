@@ -28,19 +28,10 @@ struct DenialHistory {
     void add(std::int64_t tick, api::AccessRefused denial);
 };
 
-/// The progress of a group that has an active client.
-struct GroupHistory {
-    api::GroupEvidence evidence;
-    std::int64_t offsets = -1; ///< The sum of the committed offsets.
-    /// Call once per tick.
-    void add(std::int64_t tick, const api::GroupRow& row, std::int64_t lag);
-};
-
 /// The state of the cluster that concerns every client.
 struct ClusterConditions {
     std::map<std::int32_t, std::string> unreachable_brokers; ///< Each with its AZ, if that is cut off.
     std::map<std::string, std::pair<TopicOutage, std::int64_t>> outages; ///< By topic, with the first tick.
-    std::map<std::string, GroupHistory> groups;
     std::int64_t planned_until = -1; ///< The last tick in which planned work explains retries.
 };
 

@@ -3,6 +3,8 @@
 #include "analysis/json_names.h"
 #include "api/rows/internal.h"
 
+#include <cmath>
+
 namespace metrics {
 
 namespace {
@@ -10,9 +12,7 @@ namespace {
 using Finding = api::ClientFinding::Kind;
 constexpr std::int64_t client_retention_s = 300, finding_retention_s = 60;
 constexpr std::int16_t kafka_2_1_produce_version = 7, kafka_2_1_fetch_version = 10;
-constexpr std::int64_t rebalance_storm_count = 6, many_batches = 500, tiny_bytes = 1024, high_lag = 1000;
-/// Clients pick a bootstrap address at random. With three addresses, five equal picks have a 1 in 81 chance.
-constexpr std::int32_t min_same_bootstraps = 5;
+constexpr std::int64_t rebalance_storm_count = 6;
 
 /// A lagging consumer that has exited stays unhealthy until its group would be reported as stalled.
 constexpr std::int64_t lag_after_exit_s = 90;
@@ -59,11 +59,7 @@ ClientRegistry::TrackedClient& ClientRegistry::track(const api::ClientName& name
         return other.second.seen < current_tick_ &&
                other.second.published.health.state == api::ClientState::disconnected;
     });
-    if (exited == end) return client;
-
-    client.usual_broker = exited->second.usual_broker;
-    client.bootstraps = exited->second.bootstraps;
-    clients_.erase(exited);
+    if (exited != end) clients_.erase(exited);
     return client;
 }
 
@@ -98,22 +94,13 @@ void ClientRegistry::take(const Sample& sample) {
         sum.throttle_ms = std::max(sum.throttle_ms, use.throttle_ms);
         if (!use.rack.empty()) sum.rack = use.rack;
 
-        if (use.since < client.first_contact) {
-            client.first_contact = use.since;
-            client.first_broker = sample.broker;
-        }
-        client.batches += use.batches;
-        client.batch_bytes += use.bytes_in;
+        client.produced.add(use);
 
         if (use.weak_acks) add_finding(client, {Finding::no_acks_all, {}, *use.weak_acks});
         if (use.produce_version && *use.produce_version < kafka_2_1_produce_version)
             add_finding(client, {Finding::old_protocol, "Produce", *use.produce_version});
         if (use.fetch_version && *use.fetch_version < kafka_2_1_fetch_version)
             add_finding(client, {Finding::old_protocol, "Fetch", *use.fetch_version});
-
-        if (use.auto_commit_group.empty()) continue;
-        client.auto_commit_group = use.auto_commit_group;
-        client.auto_commit_tick = current_tick_;
     }
 
     for (auto& [name, client] : clients_)
@@ -147,36 +134,13 @@ void ClientRegistry::take(const api::GroupRebalanced& event) {
     }
 }
 
-void ClientRegistry::detect_problems(TrackedClient& client, const std::vector<api::Point>& points,
-                                     std::size_t brokers) const {
-    if (client.published.connections == 0) { // The client has just connected.
-        client.bootstraps = client.first_broker == client.usual_broker ? client.bootstraps + 1 : 1;
-        client.usual_broker = client.first_broker;
-        client.findings.erase(Finding::one_bootstrap_address);
-    }
-
-    if (brokers > 1 && client.bootstraps >= min_same_bootstraps) {
-        add_finding(client,
-                    {Finding::one_bootstrap_address, std::to_string(client.usual_broker), client.bootstraps});
-    }
-    if (client.batches >= many_batches && client.batch_bytes / client.batches < tiny_bytes)
-        add_finding(client, {Finding::tiny_batches, {}, client.batch_bytes / client.batches});
-
-    if (!client.auto_commit_group.empty() && client.auto_commit_tick == current_tick_) {
-        // Right after a commit, the lag counts only records that have not been read.
-        double lag = 0, time = 0;
-        for (const auto& [series, value] : points) {
-            if (series.group != client.auto_commit_group) continue;
-            if (series.metric == "SumOffsetLag") lag += value;
-            if (series.metric == "EstimatedMaxTimeLag") time = std::max(time, value);
-        }
-
-        constexpr double two_commits_s = 10;
-        if (lag >= high_lag && time > two_commits_s) {
-            add_finding(client, {Finding::auto_commit_with_lag, client.auto_commit_group,
-                                 static_cast<std::int64_t>(lag)});
-        }
-    }
+void ClientRegistry::update_findings(TrackedClient& client) const {
+    // A slow producer has nothing to batch. A few batches of a fast one hold two records by chance.
+    constexpr double min_batch_rate = 20, max_records_per_batch = 1.05;
+    const std::optional<api::ProducerStats>& stats = client.gathered.producer;
+    if (stats && stats->record_rate >= min_batch_rate &&
+        static_cast<double>(stats->records) <= max_records_per_batch * static_cast<double>(stats->batches))
+        add_finding(client, {Finding::tiny_batches, {}, std::llround(*stats->record_rate)});
 
     std::erase_if(client.findings, [this](const auto& one) {
         return current_tick_ - one.second.second > finding_retention_s;
@@ -202,40 +166,31 @@ ClientRegistry::DeniedClient* ClientRegistry::find_denials(const api::ClientName
     return found == denied_.end() ? nullptr : &found->second;
 }
 
-void ClientRegistry::update_conditions(const std::vector<api::Point>& points,
-                                       const ClusterSnapshot& cluster) {
+void ClientRegistry::update_conditions(const ClusterSnapshot& cluster) {
     conditions_.unreachable_brokers = cluster.unreachable_brokers;
     if (cluster.maintenance || !cluster.reassigning.empty())
         conditions_.planned_until = current_tick_ + api::Occurrences::window_s;
     std::erase_if(conditions_.outages, [&](const auto& one) { return !cluster.outages.contains(one.first); });
     for (const auto& [topic, outage] : cluster.outages)
         conditions_.outages.try_emplace(topic, outage, current_tick_).first->second.first = outage;
-
-    std::map<std::string, double> active; // The lag of each group.
-    for (const auto& [name, client] : clients_) {
-        for (const std::string& group : judged_groups(client)) active[group] = 0;
-    }
-    for (const auto& [series, value] : points) {
-        if (series.metric == "SumOffsetLag" && active.contains(series.group)) active[series.group] += value;
-    }
-    std::erase_if(conditions_.groups, [&](const auto& one) { return !active.contains(one.first); });
-    for (const api::GroupRow& row : cluster.groups) {
-        if (const auto it = active.find(row.id); it != active.end()) {
-            conditions_.groups[row.id].add(current_tick_, row, static_cast<std::int64_t>(it->second));
-        }
-    }
 }
 
 api::ClientHealth ClientRegistry::judge(const api::ClientName& name, const TrackedClient& client,
-                                        std::int64_t now_ms) {
+                                        const GroupMetrics& groups, std::int64_t now_ms) {
     DeniedClient* denied = find_denials(name);
     if (denied) denied->is_tracked = true;
 
     api::ClientEvidence evidence =
         client.history.evidence(current_tick_, conditions_, denied ? &denied->history : nullptr);
     for (const std::string& group : judged_groups(client)) {
-        if (const auto found = conditions_.groups.find(group); found != conditions_.groups.end())
-            evidence.groups.push_back(found->second.evidence);
+        const api::GroupProgress* progress = groups.find(group);
+        if (!progress || !progress->lag) continue;
+
+        // Ending a consumer that falls behind solves nothing.
+        const bool was_ended = progress->state == api::GroupState::stopped && progress->never_catches_up &&
+                               client.published.health.group == group;
+        if (progress->state == api::GroupState::falling_behind || was_ended)
+            evidence.groups.push_back({group, *progress->lag});
     }
 
     // The window and ripariumctl send single requests, and show their errors themselves.
@@ -294,24 +249,22 @@ void ClientRegistry::forget_replaced_anonymous_clients() {
     });
 }
 
-void ClientRegistry::tick(const std::vector<api::Point>& points, const ClusterSnapshot& cluster,
-                          std::int64_t now_ms) {
+void ClientRegistry::tick(const GroupMetrics& groups, const ClusterSnapshot& cluster, std::int64_t now_ms) {
     forget_replaced_anonymous_clients();
-    update_conditions(points, cluster);
+    update_conditions(cluster);
     for (auto& [key, client] : denied_) client.is_tracked = false;
 
     for (auto& [name, client] : clients_) {
+        client.produced.tick();
+        client.gathered.producer = client.produced.stats();
         if (client.seen == current_tick_) {
             // Riparium's own clients are exempt.
-            if (name.software != "riparium") detect_problems(client, points, cluster.brokers.size());
+            if (name.software != "riparium") update_findings(client);
             client.gathered.seen_ms = now_ms;
         }
 
-        if (current_tick_ % 5 == 0) client.batches = client.batch_bytes = 0;
-        client.first_contact = base::Instant::max();
-
         client.gathered.groups = client.history.groups(current_tick_);
-        client.gathered.health = judge(name, client, now_ms);
+        client.gathered.health = judge(name, client, groups, now_ms);
         client.published = std::exchange(client.gathered,
                                          {.rack = client.gathered.rack, .seen_ms = client.gathered.seen_ms});
     }
@@ -325,6 +278,11 @@ void ClientRegistry::tick(const std::vector<api::Point>& points, const ClusterSn
         return current_tick_ - one.second.history.counter.last_tick() > client_retention_s;
     });
     while (!rebalances_.empty() && current_tick_ - rebalances_.front().first > 60) rebalances_.pop_front();
+}
+
+std::vector<std::string> ClientRegistry::groups_of(const api::ClientName& name) const {
+    const auto found = clients_.find(name);
+    return found == clients_.end() ? std::vector<std::string>() : found->second.published.groups;
 }
 
 std::vector<api::Client> ClientRegistry::clients() const {

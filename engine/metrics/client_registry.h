@@ -6,6 +6,7 @@
 #include "api/commands/metric_commands.h"
 #include "api/events/group_events.h"
 #include "metrics/client_evidence.h"
+#include "metrics/producer_history.h"
 
 #include <deque>
 
@@ -22,20 +23,18 @@ public:
     void take(const Sample& reading);
     void take(const api::GroupRebalanced& event);
     void take(const api::AccessRefused& denial);
-    /// Call once per second. `points` supplies the lag of groups.
-    void tick(const std::vector<api::Point>& points, const ClusterSnapshot& cluster, std::int64_t now_ms);
+    /// Call once per second.
+    void tick(const GroupMetrics& groups, const ClusterSnapshot& cluster, std::int64_t now_ms);
     std::vector<api::Client> clients() const;
+    /// The groups that the client has recently taken part in or committed to.
+    std::vector<std::string> groups_of(const api::ClientName& name) const;
 
 private:
     struct TrackedClient {
         api::Client published, gathered;
         ClientHistory history;
-        std::int64_t seen = 0;                              ///< The tick at which it was last seen.
-        base::Instant first_contact = base::Instant::max(); ///< The earliest of this second's connections.
-        std::int32_t first_broker = 0, usual_broker = 0, bootstraps = 0;
-        std::int64_t batches = 0, batch_bytes = 0; ///< Over the last few seconds.
-        std::string auto_commit_group;
-        std::int64_t auto_commit_tick = 0; ///< The tick of the last periodic commit.
+        std::int64_t seen = 0; ///< The tick at which it was last seen.
+        ProducerHistory produced;
         /// Each finding, with the tick at which it was last detected.
         std::map<api::ClientFinding::Kind, std::pair<api::ClientFinding, std::int64_t>> findings;
     };
@@ -50,15 +49,15 @@ private:
     TrackedClient& track(const api::ClientName& name);
     std::vector<std::string> judged_groups(const TrackedClient& client) const;
     DeniedClient* find_denials(const api::ClientName& name);
-    void update_conditions(const std::vector<api::Point>& points, const ClusterSnapshot& cluster);
-    api::ClientHealth judge(const api::ClientName& name, const TrackedClient& client, std::int64_t now_ms);
+    void update_conditions(const ClusterSnapshot& cluster);
+    api::ClientHealth judge(const api::ClientName& name, const TrackedClient& client,
+                            const GroupMetrics& groups, std::int64_t now_ms);
     void forget_replaced_anonymous_clients();
     void judge_denied_clients(std::int64_t now_ms);
     void add_finding(TrackedClient& client, const api::ClientFinding& finding) const {
         client.findings[finding.kind] = {finding, current_tick_};
     }
-    void detect_problems(TrackedClient& client, const std::vector<api::Point>& points,
-                         std::size_t brokers) const;
+    void update_findings(TrackedClient& client) const;
 
     std::map<api::ClientName, TrackedClient> clients_;
     std::map<api::ClientName, DeniedClient> denied_; ///< By the part of the name that a denial has.

@@ -4,6 +4,7 @@
 #include "analysis/progress.h"
 #include "analysis/summary.h"
 #include "metrics/broker_dimension.h"
+#include "metrics/catalogue.h"
 #include "metrics/scraped_metrics.h"
 
 #include <algorithm>
@@ -19,7 +20,7 @@ using api::DataKind;
 struct PolledMetric {
     std::string_view name;
     DataKind source;
-    std::string_view about;
+    std::string_view about; ///< Empty if it is the same as for a local cluster.
 };
 
 constexpr PolledMetric polled_metrics[] = {
@@ -50,6 +51,10 @@ constexpr PolledMetric polled_metrics[] = {
      "Estimated time for the group to catch up on a topic, at the rate of its last commits."},
     {"OffsetLag", DataKind::groups,
      "The high watermark minus the committed offset, for the 1,000 partitions with the largest lag."},
+    {"GroupLag", DataKind::groups, {}},
+    {"GroupReadPerSec", DataKind::groups, {}},
+    {"GroupWrittenPerSec", DataKind::groups, {}},
+    {"GroupCatchUpTime", DataKind::groups, {}},
 };
 
 const PolledMetric* find_polled(std::string_view name) {
@@ -275,6 +280,7 @@ std::vector<api::Point> ExternalMetrics::tick(const api::RowStore& rows, const R
     }
 
     const api::ExternalRow& external = freshness.external;
+    std::vector<const api::GroupRow*> current_groups;
     is_complete_ = false;
     if (is_current(external, DataKind::metadata, now_ms)) {
         const KnownValues known{.min_isr = data_status(external, DataKind::topic_configs).observed_ms > 0,
@@ -285,14 +291,26 @@ std::vector<api::Point> ExternalMetrics::tick(const api::RowStore& rows, const R
         add_controller_point(rows, freshness, now_ms, points);
         add_cluster_points(rows, points);
         add_broker_points(rows, known, scraped_series, points);
-        if (is_current(external, DataKind::groups, now_ms) && is_current(external, DataKind::offsets, now_ms))
+        if (is_current(external, DataKind::groups, now_ms) &&
+            is_current(external, DataKind::offsets, now_ms)) {
             add_lags(rows, freshness.stale_groups, now_ms, points, of_partitions);
+            for (const auto& [key, group] : rows.groups)
+                if (!freshness.stale_groups.contains(group.id)) current_groups.push_back(&group);
+        }
         topics.add_estimates(rows, known, scraped_series);
 
         is_complete_ = known.record_rates && std::ranges::all_of(polled_metrics, [&](const PolledMetric& it) {
                            return data_status(external, it.source) != api::DataStatus();
                        });
     }
+
+    const auto log_range = [&rows](const api::PartitionKey& key) -> std::optional<api::LogRange> {
+        const auto found = rows.partitions.find(key);
+        return found == rows.partitions.end() ? std::nullopt
+                                              : std::optional(api::log_range_of(found->second));
+    };
+    groups_.tick(current_groups, log_range, now_ms);
+    groups_.append_to(points);
 
     topics.append_to(points);
     std::ranges::move(of_partitions, std::back_inserter(points));
@@ -413,7 +431,8 @@ bool is_polled(std::string_view metric) {
 }
 
 std::string external_description(std::string_view metric) {
-    if (const PolledMetric* polled = find_polled(metric)) return std::string(polled->about);
+    if (const PolledMetric* polled = find_polled(metric))
+        return std::string(polled->about.empty() ? find_metric(metric)->about : polled->about);
     return can_be_scraped(metric) ? "Read from the brokers' Prometheus ports."
                                   : "Not available for an external cluster.";
 }

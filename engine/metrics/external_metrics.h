@@ -5,6 +5,7 @@
 
 #include "api/commands/metric_commands.h"
 #include "api/rows/row_store.h"
+#include "metrics/group_metrics.h"
 
 #include <set>
 
@@ -32,6 +33,7 @@ public:
                                  std::vector<api::Point> scraped, std::int64_t now_ms);
     /// Whether the last tick had everything that polling can provide, including the rates from offsets.
     bool is_complete() const { return is_complete_; }
+    const GroupMetrics& groups() const { return groups_; }
 
 private:
     /// How fast a group's committed offsets on one topic advance.
@@ -50,6 +52,7 @@ private:
     void add_lags(const api::RowStore& rows, const std::set<std::string>& stale_groups, std::int64_t now_ms,
                   std::vector<api::Point>& of_groups, std::vector<api::Point>& of_partitions);
 
+    GroupMetrics groups_;
     std::size_t last_point_count_ = 0;
     bool is_complete_ = false;
     std::map<api::DataKind, std::int64_t> first_observed_ms_;

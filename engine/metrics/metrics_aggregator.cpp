@@ -292,7 +292,7 @@ void MetricsAggregator::take(Sample sample) {
     broker.seconds_since_sample = -1;
 }
 
-void MetricsAggregator::tick(ClusterSnapshot snapshot, const MachineStats& machine) {
+void MetricsAggregator::tick(ClusterSnapshot snapshot, const MachineStats& machine, std::int64_t now_ms) {
     const ClusterSnapshot previous = std::exchange(snapshot_, std::move(snapshot));
     machine_ = machine;
     points_.clear();
@@ -332,7 +332,38 @@ void MetricsAggregator::tick(ClusterSnapshot snapshot, const MachineStats& machi
     }
     for (const auto& [id, broker] : brokers_)
         if (broker.seconds_since_sample == 0) BrokerPoints(broker, points_).add_topics();
+    add_group_progress(now_ms);
+    add_share_groups();
     add_lags(previous.high_watermarks);
+}
+
+void MetricsAggregator::add_group_progress(std::int64_t now_ms) {
+    std::vector<const api::GroupRow*> rows;
+    for (const api::GroupRow& row : snapshot_.groups) rows.push_back(&row);
+
+    const auto log_range = [this](const api::PartitionKey& key) -> std::optional<api::LogRange> {
+        const auto found = snapshot_.logs.find(key);
+        return found == snapshot_.logs.end() ? std::nullopt : std::optional(found->second);
+    };
+    groups_.tick(rows, log_range, now_ms);
+    groups_.append_to(points_);
+}
+
+void MetricsAggregator::add_share_groups() {
+    for (const api::GroupRow& group : snapshot_.groups) {
+        if (group.type != "share") continue;
+
+        double in_flight = 0, redelivered = 0;
+        for (const auto& [id, broker] : brokers_) {
+            const auto found = broker.last.share_groups.find(group.id);
+            if (broker.seconds_since_sample != 0 || found == broker.last.share_groups.end()) continue;
+            in_flight += static_cast<double>(found->second.in_flight);
+            redelivered += static_cast<double>(found->second.redelivered) / broker.last.seconds;
+        }
+
+        points_.push_back({{.metric = "ShareRecordsInFlight", .group = group.id}, in_flight});
+        points_.push_back({{.metric = "ShareRedeliveriesPerSec", .group = group.id}, redelivered});
+    }
 }
 
 std::optional<std::int64_t> MetricsAggregator::high_watermark(const api::PartitionKey& key) const {

@@ -4,6 +4,7 @@
 
 #include "api/commands/metric_commands.h"
 #include "api/rows/group_rows.h"
+#include "metrics/group_metrics.h"
 #include "metrics/remote_metrics.h"
 
 namespace metrics {
@@ -45,6 +46,8 @@ struct ClusterSnapshot {
     std::map<std::int32_t, std::string> unreachable_brokers;
     std::map<std::string, TopicOutage> outages; ///< By topic.
     bool maintenance = false;                   ///< A rolling restart is in progress.
+    std::map<api::PartitionKey, api::LogRange>
+        logs{}; ///< Of the partitions that `groups` have or are assigned.
 };
 
 struct BrokerMetrics {
@@ -78,12 +81,13 @@ class MetricsAggregator {
 public:
     void take(Sample reading);
     /// Call once per second. A broker that sent no sample gets no points.
-    void tick(ClusterSnapshot snapshot, const MachineStats& machine);
+    void tick(ClusterSnapshot snapshot, const MachineStats& machine, std::int64_t now_ms = 0);
 
     /// The last second's points. Per-partition points come last.
     const std::vector<api::Point>& points() const { return points_; }
     const std::map<std::int32_t, BrokerMetrics>& brokers() const { return brokers_; }
     const ClusterSnapshot& snapshot() const { return snapshot_; }
+    const GroupMetrics& groups() const { return groups_; }
     const MachineStats& machine() const { return machine_; }
     /// Returns nullopt if no broker has reported that it leads the partition.
     std::optional<std::int64_t> high_watermark(const api::PartitionKey& key) const;
@@ -97,8 +101,11 @@ private:
     };
     /// `previous` is the last snapshot's high watermarks.
     void add_lags(const std::map<api::PartitionKey, std::int64_t>& previous);
+    void add_group_progress(std::int64_t now_ms);
+    void add_share_groups();
 
     std::map<std::int32_t, BrokerMetrics> brokers_;
+    GroupMetrics groups_;
     ClusterSnapshot snapshot_;
     MachineStats machine_;
     std::map<std::pair<std::string, api::PartitionKey>, ConsumptionRate> consumption_rates_;

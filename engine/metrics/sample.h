@@ -99,18 +99,33 @@ struct ReplicaSample {
     std::optional<RemoteLogSample> remote;
 };
 
+/// The offsets that consecutive fetches of one partition returned.
+struct FetchedRange {
+    std::int32_t partition = 0;
+    std::int64_t from = 0, to = 0; ///< `to` is the offset after the last record.
+    base::Instant began{};
+};
+
 /// What one client produced to one topic, or fetched from it.
 struct FlowSample {
     std::int64_t records = 0, bytes = 0, errors = 0;
     kafka::ErrorCode last_error = kafka::ErrorCode::none;
+
+    std::int64_t batches = 0;                                   ///< Produced.
+    std::vector<std::int64_t> partition_records{};              ///< Produced, indexed by partition.
+    std::map<std::int32_t, std::vector<FetchedRange>> ranges{}; ///< Fetched, by partition.
+};
+
+/// The records that a broker holds for the members of one share group.
+struct ShareSample {
+    std::int64_t in_flight = 0, redelivered = 0;
 };
 
 struct ClientSample {
     static constexpr std::size_t max_groups = 16, max_name_bytes = 255;
     using Flows = std::map<std::string, FlowSample>; ///< By topic.
     std::int32_t connections = 0;
-    base::Instant since{}; ///< When it connected.
-    std::int64_t requests = 0, batches = 0, bytes_in = 0, bytes_out = 0;
+    std::int64_t requests = 0, bytes_in = 0, bytes_out = 0;
     std::int32_t throttle_ms = 0;
     std::int64_t misdirected = 0;          ///< Partitions for which it sent a request with stale metadata.
     std::string unknown_topic;             ///< A topic that it looked up and that does not exist.
@@ -118,7 +133,9 @@ struct ClientSample {
     std::optional<std::int16_t> weak_acks; ///< Set if the client produced with acks=0 or acks=1.
     std::optional<std::int16_t> produce_version, fetch_version;
     std::string rack;
-    std::string auto_commit_group; ///< A group committed at a 5 s interval, which suggests auto-commit.
+    std::uint8_t codecs = 0;            ///< A bit for each api::Compression that it produced with.
+    std::int64_t retriable_batches = 0; ///< See api::ProducerStats::retries.
+    Histogram produce_latency{};        ///< In nanoseconds.
     Flows produced, fetched;
     bool topics_truncated = false;
     std::vector<std::string> groups; ///< Those that it took part in or committed to.
@@ -143,6 +160,7 @@ struct Sample {
     std::vector<std::pair<api::PartitionKey, std::optional<ReplicaSample>>>
         replicas; ///< Changed replicas only. nullopt means removed.
     std::vector<std::pair<api::ClientName, ClientSample>> clients;
+    std::map<std::string, ShareSample> share_groups{};
 };
 
 } // namespace metrics

@@ -13,6 +13,7 @@
 #include "api/commands/metric_commands.h"
 #include "api/commands/plan_commands.h"
 #include "api/commands/profile_commands.h"
+#include "api/commands/progress_commands.h"
 #include "api/commands/quota_commands.h"
 #include "api/commands/record_commands.h"
 #include "api/commands/resource_commands.h"
@@ -32,12 +33,13 @@ using AllCommands =
              FaultCommands() + GroupCommands() + MetricCommands() + QuotaCommands() + SecurityCommands() +
              TransactionCommands() + FaultRuleCommands() + CaptureCommands() + LoadGeneratorCommands() +
              MetadataCommands() + SessionCommands() + ResourceCommands() + TrafficCommands() +
-             StorageCommands() + CleanupCommands() + PlanCommands() + TemplateCommands() + ProfileCommands());
+             StorageCommands() + CleanupCommands() + PlanCommands() + TemplateCommands() + ProfileCommands() +
+             ProgressCommands());
 using AllResponses =
     decltype(GenericResponses() + RecordResponses() + ConfigResponses() + TopicResponses() +
              FaultResponses() + GroupResponses() + MetricResponses() + QuotaResponses() + LayoutResponses() +
              SecurityResponses() + TransactionResponses() + CaptureResponses() + MetadataResponses() +
              ResourceResponses() + TrafficResponses() + CleanupResponses() + PlanResponses() +
-             TemplateResponses() + ProfileResponses());
+             TemplateResponses() + ProfileResponses() + ProgressResponses());
 
 } // namespace api

@@ -20,7 +20,7 @@ enum class ClientCause {
     denied,      ///< Authentication or authorization failed `amount` times: `denial`
     errors,      ///< `amount` responses had an error: `topic`, `error`
     no_response, ///< `amount` partitions of `topic` cannot respond, or else only `broker` cannot: `az`
-    lag_growing, ///< `group` is `amount` records behind, and falls further behind with each commit.
+    lag_growing, ///< `group` is `amount` records behind, and falls further behind.
     retrying,    ///< It keeps sending requests to brokers that are not the leader.
     throttled,   ///< A quota delays its requests by `amount` milliseconds.
 };

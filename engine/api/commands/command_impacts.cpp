@@ -158,6 +158,7 @@ Impact ControlLoadGenerator::impact() const {
     case LoadGeneratorAction::stop:
     case LoadGeneratorAction::kill:
     case LoadGeneratorAction::forget:
+    case LoadGeneratorAction::set_delay:
         return {Effect::reads};
     case LoadGeneratorAction::resume:
     case LoadGeneratorAction::start:

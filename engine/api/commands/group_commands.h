@@ -130,9 +130,12 @@ struct GroupMember {
     struct Partition {
         std::string topic;
         std::int32_t partition = 0;
+        bool operator==(const Partition&) const = default;
     };
     std::vector<Partition> partitions; ///< The member's assignment.
     std::optional<std::string> rack{}; ///< client.rack, if the member sent it.
+
+    bool operator==(const GroupMember&) const = default;
 };
 
 struct Group {

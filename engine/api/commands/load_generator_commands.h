@@ -129,14 +129,16 @@ struct StartLoadGenerators {
 enum class LoadGeneratorAction {
     pause, ///< Stays connected and in its group, but neither produces nor consumes.
     resume,
-    stop,   ///< Shuts down cleanly: flushes, commits and leaves the group.
-    kill,   ///< Like `kill -9`.
-    start,  ///< Restarts an ended generator with the same plan and zeroed counters.
-    forget, ///< Removes an ended generator.
+    stop,      ///< Shuts down cleanly: flushes, commits and leaves the group.
+    kill,      ///< Like `kill -9`.
+    start,     ///< Restarts an ended generator with the same plan and zeroed counters.
+    forget,    ///< Removes an ended generator.
+    set_delay, ///< Changes a consumer's processing time, without a rebalance.
 };
 struct ControlLoadGenerator {
     std::int32_t id = 0;
     LoadGeneratorAction action = LoadGeneratorAction::pause;
+    std::int32_t delay_ms = 0; ///< For set_delay; see ConsumerPlan.
 
     Impact impact() const;
 };

@@ -4,8 +4,12 @@
 
 #include "api/commands/client_health.h"
 #include "api/commands/command.h"
+#include "api/rows/compression.h"
 #include "api/rows/faults.h"
 #include "base/bytes.h"
+
+#include <map>
+#include <optional>
 
 namespace api {
 
@@ -153,16 +157,29 @@ struct RulesResponse {
 /// A warning about a client's configuration or behaviour.
 struct ClientFinding {
     enum class Kind {
-        no_acks_all,           ///< `amount` is its acks setting.
-        one_bootstrap_address, ///< A guess: it bootstrapped from broker `subject` `amount` times in a row.
-        old_protocol,          ///< It uses the old version `amount` of the API `subject`.
-        tiny_batches,          ///< Its batches average `amount` bytes.
-        rebalance_storm,       ///< The group `subject` rebalanced `amount` times in a minute.
-        auto_commit_with_lag,  ///< the group `subject` is `amount` records behind
+        no_acks_all,     ///< `amount` is its acks setting.
+        old_protocol,    ///< It uses the old version `amount` of the API `subject`.
+        tiny_batches,    ///< Each of its `amount` batches per second holds one record.
+        rebalance_storm, ///< The group `subject` rebalanced `amount` times in a minute.
     };
     Kind kind = Kind::no_acks_all;
     std::string subject;
     std::int64_t amount = 0;
+};
+
+/// How a client has produced recently, or what the newest batches of a topic tell.
+struct ProducerStats {
+    std::int64_t records = 0, batches = 0;
+    std::optional<std::int64_t> bytes{}; ///< As stored, so after compression.
+    std::optional<double> record_rate{};
+    std::vector<Compression> compression{};
+    std::optional<std::int16_t> acks{};
+    /// Batches that were refused with a retriable error, or that the log had already.
+    std::optional<std::int64_t> retries{};
+    /// From reading a Produce request to sending its response.
+    std::optional<std::int64_t> latency_p50_us{}, latency_p99_us{};
+    /// By topic, and then indexed by partition. The partitions after the last one written are missing.
+    std::map<std::string, std::vector<std::int64_t>> partition_records{};
 };
 
 /// One client, aggregated over all brokers. Rates cover the last second.
@@ -177,6 +194,7 @@ struct Client {
     std::vector<ClientFinding> findings;
     std::vector<std::string> groups; ///< Those that it recently took part in or committed to.
     ClientHealth health;
+    std::optional<ProducerStats> producer{};
 };
 
 /// Includes clients that disconnected in the last five minutes.

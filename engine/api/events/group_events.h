@@ -38,6 +38,17 @@ struct RebalanceParticipant {
     Partitions before, after;    ///< Its assignment.
 };
 
+/// Partitions that had no reader for a time. The times count from the first trigger of their rebalance.
+struct Handover {
+    RebalanceParticipant::Partitions partitions;
+    /// Negative if the member had already fallen silent. Unset if no member had the partitions.
+    std::optional<std::int64_t> released_ms;
+    std::optional<std::int64_t> assigned_ms; ///< Unset if no member has them afterwards.
+    std::string member; ///< The one that got them, which may be the one that released them.
+};
+
+/// On an external cluster it is inferred from two polls, so the coordinator, the generations and `pause_ms`
+/// are -1.
 struct GroupRebalanced {
     std::string group;
     std::int32_t coordinator = -1; ///< The coordinator's broker ID.
@@ -47,6 +58,7 @@ struct GroupRebalanced {
     std::int64_t pause_ms = 0;   ///< From the first trigger until the assignment was available.
     std::vector<RebalanceParticipant>
         members; ///< The members that triggered the rebalance come first, in order.
+    std::optional<std::vector<Handover>> handovers{}; ///< In the order of time. Unset if not known.
 };
 
 /// A coordinator loaded a non-empty group after a failover or a restart.

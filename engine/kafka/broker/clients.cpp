@@ -30,7 +30,6 @@ void Clients::Client::add_produced(std::int64_t bytes, std::int64_t records, bas
     bytes_in.add(bytes, now);
     records_in.add(records, now);
     reading.bytes_in += bytes;
-    ++reading.batches;
 }
 
 void Clients::Client::add_fetched(std::int64_t bytes, base::Instant now) {
@@ -54,9 +53,8 @@ void Clients::connect(net::Connection& connection, api::ClientName name) {
 
     std::shared_ptr<Client>& client = clients_[name];
     if (!client) {
-        client = std::make_shared<Client>(Client{.name = std::move(name),
-                                                 .principal = connection.caller.principal,
-                                                 .reading = {.since = std::chrono::steady_clock::now()}});
+        client = std::make_shared<Client>(
+            Client{.name = std::move(name), .principal = connection.caller.principal});
     }
 
     record_close(connection);
@@ -105,15 +103,6 @@ void Clients::record_request(net::Connection& connection, const base::Buffer& fr
     if (key == wire::FetchRequest::api.key) reading.fetch_version = version;
 }
 
-/// Requests do not flag auto-commits, so they are inferred from the default auto.commit.interval.ms.
-void Clients::record_commit(const net::Connection& connection, const std::string& group, base::Instant now) {
-    using namespace std::chrono_literals;
-    Client* client = find_client(connection);
-    if (!client) return;
-    const base::Duration since = now - std::exchange(client->commits[connection.id()], now);
-    if (since > 4800ms && since < 6s) client->reading.auto_commit_group = group;
-}
-
 void Clients::record_group(const net::Connection& connection, const std::string& group) {
     Client* client = find_client(connection);
     if (!client || group.size() > metrics::ClientSample::max_name_bytes) return;
@@ -136,22 +125,22 @@ void Clients::record_metadata(const net::Connection& connection, const wire::Met
     }
 }
 
-void Clients::record_flow(const net::Connection& connection, Direction direction,
-                          const metadata::TopicInfo* topic, std::int64_t records, std::int64_t bytes,
-                          std::int16_t error_code) {
+metrics::FlowSample* Clients::record_flow(const net::Connection& connection, Direction direction,
+                                          const metadata::TopicInfo* topic, std::int64_t records,
+                                          std::int64_t bytes, std::int16_t error_code) {
     const auto code = static_cast<kafka::ErrorCode>(error_code);
     Client* client = find_client(connection);
-    if (!client || !topic || (bytes == 0 && error_code == 0)) return;
+    if (!client || !topic || (bytes == 0 && error_code == 0)) return nullptr;
 
     if (is_stale_metadata(code)) {
         ++client->reading.misdirected;
-        return;
+        return nullptr;
     }
 
     auto& flows = direction == Direction::produced ? client->reading.produced : client->reading.fetched;
     if (flows_ >= max_flows_per_second && !flows.contains(topic->name)) {
         client->reading.topics_truncated = true;
-        return;
+        return nullptr;
     }
 
     const auto [at, is_new] = flows.try_emplace(topic->name);
@@ -159,9 +148,41 @@ void Clients::record_flow(const net::Connection& connection, Direction direction
     at->second.records += records;
     at->second.bytes += bytes;
 
-    if (error_code == 0) return;
+    if (error_code == 0) return &at->second;
     ++at->second.errors;
     at->second.last_error = code;
+    return nullptr;
+}
+
+void Clients::record_produced(const net::Connection& connection, const metadata::TopicInfo* topic,
+                              std::int32_t partition, std::int64_t records, std::int64_t bytes,
+                              std::int16_t error_code) {
+    Client* client = error_code == 0 ? nullptr : find_client(connection);
+    if (client && kafka::retriable(static_cast<kafka::ErrorCode>(error_code)))
+        ++client->reading.retriable_batches;
+
+    metrics::FlowSample* flow =
+        record_flow(connection, Direction::produced, topic, records, bytes, error_code);
+    if (!flow) return;
+
+    const auto index = static_cast<std::size_t>(partition);
+    if (index >= flow->partition_records.size()) flow->partition_records.resize(index + 1);
+    flow->partition_records[index] += records;
+    ++flow->batches;
+}
+
+void Clients::record_fetched(const net::Connection& connection, const metadata::TopicInfo* topic,
+                             const metrics::FetchedRange& range, std::int64_t bytes,
+                             std::int16_t error_code) {
+    metrics::FlowSample* flow =
+        record_flow(connection, Direction::fetched, topic, range.to - range.from, bytes, error_code);
+    if (!flow) return;
+
+    constexpr std::size_t max_ranges_per_second = 8;
+    std::vector<metrics::FetchedRange>& ranges = flow->ranges[range.partition];
+    if (ranges.empty() || (ranges.back().to != range.from && ranges.size() < max_ranges_per_second))
+        ranges.push_back(range);
+    ranges.back().to = range.to;
 }
 
 void Clients::read(base::Instant now, const std::function<void(const Client&)>& visit) {
@@ -181,9 +202,7 @@ void Clients::read(base::Instant now, const std::function<void(const Client&)>& 
         const bool is_active = reading.connections > 0 || reading.requests > 0 || reading.gave_up;
         if (is_active && !logs_in && config_.reports_client(name.id)) visit(*client);
 
-        reading = {.since = reading.since};
-        std::erase_if(client->commits,
-                      [&](const auto& commit) { return now - commit.second > std::chrono::seconds(10); });
+        reading = {};
     }
 
     flows_ = 0;

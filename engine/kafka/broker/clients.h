@@ -40,9 +40,8 @@ public:
         std::string_view throttling_quota; ///< The quota that caused the throttling.
         api::ClientName name;
         base::Principal principal;
-        metrics::ClientSample reading;                  ///< Counters for the current second.
-        std::set<net::Connection*> connections;         ///< Each stays until record_close().
-        std::map<std::uint64_t, base::Instant> commits; ///< The time of the last commit, by connection.
+        metrics::ClientSample reading;          ///< Counters for the current second.
+        std::set<net::Connection*> connections; ///< Each stays until record_close().
 
         void add_produced(std::int64_t bytes, std::int64_t records, base::Instant now);
         void add_fetched(std::int64_t bytes, base::Instant now);
@@ -63,7 +62,6 @@ public:
     static void record_close(net::Connection& connection);
     /// Counts a request. REQUIRES: `frame` holds at least an API key and a version.
     void record_request(net::Connection& connection, const base::Buffer& frame);
-    static void record_commit(const net::Connection& connection, const std::string& group, base::Instant now);
     /// Records that the client takes part in a group.
     static void record_group(const net::Connection& connection, const std::string& group);
     /// Records which brokers the client was told about, and a topic that it looked up in vain.
@@ -71,8 +69,15 @@ public:
                                 bool auto_creates_topics);
     enum class Direction { produced, fetched };
     /// Counts the result for one partition. It ignores a null `topic`, so clients cannot invent names.
-    void record_flow(const net::Connection& connection, Direction direction, const metadata::TopicInfo* topic,
-                     std::int64_t records, std::int64_t bytes, std::int16_t error_code);
+    /// Returns the counters of the topic if the result was counted and is no error.
+    metrics::FlowSample* record_flow(const net::Connection& connection, Direction direction,
+                                     const metadata::TopicInfo* topic, std::int64_t records,
+                                     std::int64_t bytes, std::int16_t error_code);
+    void record_produced(const net::Connection& connection, const metadata::TopicInfo* topic,
+                         std::int32_t partition, std::int64_t records, std::int64_t bytes,
+                         std::int16_t error_code);
+    void record_fetched(const net::Connection& connection, const metadata::TopicInfo* topic,
+                        const metrics::FetchedRange& range, std::int64_t bytes, std::int16_t error_code);
     /// Visits each client seen since the last call, then resets the counters.
     void read(base::Instant now, const std::function<void(const Client&)>& visit);
     /// Records that the client was throttled. `kind` is Kafka's quota key and must have static lifetime.

@@ -94,6 +94,11 @@ void Meter::on_request_done(const net::Connection& connection, const net::Reques
          {split.queue, split.handling, split.waiting, split.behind, split.sending, split.total()})
         part++->add(ns);
 
+    if (timing.kind == wire::ProduceRequest::api.key) {
+        if (Clients::Client* client = Clients::find_client(connection))
+            client->reading.produce_latency.add(split.total());
+    }
+
     count(Counter::network_in, static_cast<std::int64_t>(timing.request_bytes));
     count(Counter::network_out, static_cast<std::int64_t>(timing.response_bytes));
     if (of_client) {
@@ -173,6 +178,9 @@ void Meter::read() {
         if (client.reading.throttle_ms > 0)
             ++sample_.throttling[kind_of_quota(client.throttling_quota)].clients;
     });
+
+    for (const auto& [group, records] : broker_.share_fetch().acquired_records())
+        sample_.share_groups[group].in_flight = records;
 
     request_times_ = {};
     on_sample_(std::exchange(sample_, {}));

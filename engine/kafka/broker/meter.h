@@ -25,6 +25,9 @@ public:
     void on_request_done(const net::Connection& connection, const net::RequestTiming& timing);
     /// Records a throttled request. `quota` is Kafka's quota key.
     void record_throttle(std::string_view quota, double amount, std::int32_t wait_ms);
+    void count_redelivered(const std::string& share_group, std::int64_t records) {
+        sample_.share_groups[share_group].redelivered += records;
+    }
     void mark_dirty(Partition& partition) { changed_.insert(&partition); }
     void forget(Partition& partition);
     /// Emits a sample immediately.

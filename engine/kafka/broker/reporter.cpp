@@ -12,8 +12,6 @@ namespace {
 
 constexpr base::Duration report_interval = std::chrono::milliseconds(50);
 constexpr base::Duration active_report_interval = std::chrono::milliseconds(250);
-/// A consumer of thousands of partitions commits constantly, and each group report lists all partitions.
-constexpr base::Duration group_report_interval = std::chrono::seconds(1);
 
 node::PartitionReport describe(Partition& partition, base::Instant now, base::Instant liveness_now) {
     node::PartitionReport report;
@@ -228,7 +226,7 @@ void Reporter::report() {
     report.clients = broker_.clients().report(now);
     const bool groups_are_due = now >= next_group_report_at_;
     if (groups_are_due) report.groups = broker_.coordinators().report_groups();
-    if (!report.groups.empty()) next_group_report_at_ = now + group_report_interval;
+    if (!report.groups.empty()) next_group_report_at_ = now + node::GroupReport::interval;
 
     // Rates decay while no data arrives, so report the previously active partitions again.
     changed_.insert(active_partitions_.begin(), active_partitions_.end());

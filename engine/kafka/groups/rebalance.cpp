@@ -169,6 +169,7 @@ void Coordinator::join_known(const Now& now, const Caller& caller, const wire::J
     if (group.state() != State::preparing_rebalance || cause == Cause::subscribed)
         record_cause(now, group, id, cause, request.reason);
     rejoin(caller, request, member);
+    record_rejoin(group, member, now.instant);
     rebalance(now, group);
 }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -28,6 +29,15 @@ bool has_new_partitions(const std::vector<Part>& parts) {
     return !std::ranges::includes(before, after);
 }
 
+std::map<std::pair<std::string, std::int32_t>, std::string> readers_of(const std::vector<Part>& parts) {
+    std::map<std::pair<std::string, std::int32_t>, std::string> readers;
+    for (const Part& part : parts) {
+        for (const auto& [topic, indexes] : part.before)
+            for (const std::int32_t index : indexes) readers[{topic, index}] = part.member;
+    }
+    return readers;
+}
+
 Part part_of(const Member& member) {
     Part part;
     part.member = member.id;
@@ -48,6 +58,53 @@ std::vector<Part> parts_of(const Group& group) {
 
 } // namespace
 
+RebalanceTrace::RebalanceTrace(std::vector<Part> parts, std::int32_t generation, base::Instant began)
+    : started_at_(began), generation_(generation), parts_(std::move(parts)) {
+    readers_ = readers_of(parts_);
+}
+
+void RebalanceTrace::release(const std::string& member, base::Instant at, const Part::Partitions& kept) {
+    PartitionSet places;
+    add_to_set(places, kept);
+
+    std::erase_if(readers_, [&](const auto& entry) {
+        const auto& [place, reader] = entry;
+        return reader == member && !places.contains(place) && released_.emplace(place, at).second;
+    });
+}
+
+void RebalanceTrace::observe(const std::vector<Part>& parts, base::Instant now) {
+    const auto before = std::exchange(readers_, readers_of(parts));
+    for (const auto& [place, reader] : before) {
+        const auto current = readers_.find(place);
+        if (current == readers_.end() || current->second != reader) released_.emplace(place, now);
+    }
+
+    for (const auto& [place, reader] : readers_)
+        if (released_.contains(place) || !before.contains(place)) add_handover(place, now, reader);
+}
+
+void RebalanceTrace::add_handover(const Place& place, std::optional<base::Instant> assigned,
+                                  const std::string& member) {
+    Handover handover{.member = member};
+    if (assigned) handover.assigned = *assigned - started_at_;
+    if (const auto released = released_.extract(place)) handover.released = released.mapped() - started_at_;
+
+    // A group whose members keep coming and going may never settle.
+    constexpr std::size_t max_handovers = 10'000;
+    if (handovers_ && handovers_->size() == max_handovers) handovers_.reset();
+    if (!handovers_) return;
+
+    auto same = handovers_->rbegin();
+    const auto is_simultaneous = [&] {
+        return same != handovers_->rend() && same->assigned == handover.assigned;
+    };
+    while (is_simultaneous() && (same->released != handover.released || same->member != member)) ++same;
+
+    Handover& entry = is_simultaneous() ? *same : handovers_->emplace_back(std::move(handover));
+    entry.partitions[place.first].push_back(place.second);
+}
+
 void RebalanceTrace::record_cause(Part participant) {
     const auto known = std::ranges::find(parts_, participant.member, &Part::member);
     if (known == parts_.end() || known->cause == Cause::none) trigger_ids_.push_back(participant.member);
@@ -65,11 +122,15 @@ void RebalanceTrace::renamed(const std::string& old_id, const std::string& new_i
     for (Part& part : parts_)
         if (part.member == old_id) part.member = new_id;
     std::ranges::replace(trigger_ids_, old_id, new_id);
+    std::ranges::replace(readers_ | std::views::values, old_id, new_id);
 }
 
-Rebalance RebalanceTrace::end(const std::vector<Part>& parts, std::int32_t generation,
-                              base::Instant now) const {
+Rebalance RebalanceTrace::end(const std::vector<Part>& parts, std::int32_t generation, base::Instant now) {
+    observe(parts, now);
+    while (!released_.empty()) add_handover(Place(released_.begin()->first), std::nullopt, {});
+
     Rebalance result;
+    result.handovers = std::move(handovers_);
     result.generation_before = generation_;
     result.generation = generation;
     result.pause = now - started_at_;
@@ -134,10 +195,26 @@ void Coordinator::record_cause(const Now& now, Group& group, const std::string& 
     }
 
     group.trace->record_cause(std::move(participant));
+
+    // A member that has fallen silent is taken to have stopped at its last heartbeat.
+    const base::Instant last_heard = member->expires - std::chrono::milliseconds(member->session_timeout_ms);
+    if (cause == Cause::session_timeout || cause == Cause::restarted)
+        group.trace->release(id, std::min(last_heard, now.instant));
+    else if (cause == Cause::left || cause == Cause::removed || cause == Cause::rebalance_timeout)
+        group.trace->release(id, now.instant);
+}
+
+void record_rejoin(Group& group, const Member& member, base::Instant now) {
+    if (!group.trace || !group.is_consumer_type() || member.protocols.empty()) return;
+
+    Part::Partitions kept;
+    if (const auto subscription = read_subscription(member.protocols.front().metadata))
+        for (const auto& topic : subscription->owned_partitions) kept[topic.topic] = topic.partitions;
+    group.trace->release(member.id, now, kept);
 }
 
 std::optional<Rebalance> Coordinator::finish_trace(const Now& now, Group& group) {
-    const auto trace = std::exchange(group.trace, std::nullopt);
+    auto trace = std::exchange(group.trace, std::nullopt);
     if (!trace) return std::nullopt;
     Rebalance over = trace->end(parts_of(group), group.generation(), now.instant);
     over.group = group.id();

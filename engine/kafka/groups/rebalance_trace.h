@@ -46,33 +46,58 @@ struct Part {
     Partitions before, after;    ///< Its assignment. Set for consumers only.
 };
 
+/// Partitions that had no reader from `released` to `assigned`, which count from the first cause.
+struct Handover {
+    Part::Partitions partitions;
+    std::optional<base::Duration> released, assigned; ///< Unset if no member had them, or has them.
+    std::string member;                               ///< The one that got them.
+};
+
 struct Rebalance {
     std::string group;
     std::int32_t generation_before = 0, generation = 0; ///< Equal if no other member had to rejoin.
     std::string protocol;                               ///< The assignor. Empty if no member is left.
     base::Duration pause{};  ///< From the first cause until the assignments were available.
     std::vector<Part> parts; ///< The members that caused it come first, in order.
+    std::optional<std::vector<Handover>> handovers; ///< In order. Unset if they are not known.
 };
 
 class RebalanceTrace {
 public:
     /// `parts` lists every member, with its current assignment in `before`.
-    RebalanceTrace(std::vector<Part> parts, std::int32_t generation, base::Instant began)
-        : started_at_(began), generation_(generation), parts_(std::move(parts)) {}
+    RebalanceTrace(std::vector<Part> parts, std::int32_t generation, base::Instant began);
 
     /// Records a member with its cause.
     void record_cause(Part participant);
     /// Records that a static member has a new member id.
     void renamed(const std::string& old_id, const std::string& new_id);
-    /// `parts` lists the current members, with their new assignments in `before`.
-    Rebalance end(const std::vector<Part>& parts, std::int32_t generation, base::Instant now) const;
+    /// Records that the member has read only the partitions in `kept` since `at`.
+    void release(const std::string& member, base::Instant at, const Part::Partitions& kept = {});
+    /// Records the partitions that have changed hands. `parts` lists the current members, with their current
+    /// assignments in `before`.
+    void observe(const std::vector<Part>& parts, base::Instant now);
+
+    void forget_handovers() { handovers_.reset(); }
+
+    /// `parts` is as for observe().
+    Rebalance end(const std::vector<Part>& parts, std::int32_t generation, base::Instant now);
 
 private:
+    using Place = std::pair<std::string, std::int32_t>;
+
+    void add_handover(const Place& place, std::optional<base::Instant> assigned, const std::string& member);
+
+    std::map<Place, std::string> readers_;    ///< The member that reads each partition now.
+    std::map<Place, base::Instant> released_; ///< The partitions that have lost their reader.
+    std::optional<std::vector<Handover>> handovers_{std::in_place};
     base::Instant started_at_;
     std::int32_t generation_;
     std::vector<Part> parts_;
     std::vector<std::string> trigger_ids_; ///< Member ids in the order in which their causes were recorded.
 };
+
+/// Records what a classic member has given up to rejoin. With an eager assignor, that is everything.
+void record_rejoin(Group& group, const Member& member, base::Instant now);
 
 /// Infers why `member` rejoins a stable group, from the protocols in its new JoinGroup.
 Cause rejoin_cause(const Group& group, const Member& member,

@@ -8,6 +8,7 @@
 #include "kafka/security/scram.h"
 #include "metrics/sample.h"
 
+#include <chrono>
 #include <optional>
 #include <string>
 #include <vector>
@@ -54,6 +55,9 @@ struct HandoverReport {
 
 /// A group's state, reported by its coordinator. Compute lag from the end offsets in PartitionReport.
 struct GroupReport {
+    /// A consumer of thousands of partitions commits constantly, and each report lists all partitions.
+    static constexpr std::chrono::milliseconds interval{1000};
+
     struct Partition {
         std::string topic;
         std::int32_t partition = 0;
@@ -74,7 +78,8 @@ struct GroupReport {
     std::string protocol;        ///< the assignor
     std::int32_t generation = 0; ///< The group epoch, in the consumer protocol.
     std::vector<Member> members;
-    std::vector<Partition> partitions; ///< committed or assigned, by topic and number
+    std::vector<Partition>
+        partitions; ///< Committed or assigned, sorted. A share group has one for each member of a partition.
 };
 
 struct BrokerReport {

@@ -89,6 +89,13 @@ Offset SharePartition::next_fetch() const {
     return end_;
 }
 
+std::int64_t SharePartition::acquired_records() const {
+    std::int64_t count = 0;
+    for (const auto& [first, run] : records_.map())
+        if (run.value.state == RecordState::acquired) count += run.last - first + 1;
+    return count;
+}
+
 bool SharePartition::can_acquire() const {
     return in_flight() < settings_.max_in_flight || next_fetch() < end_;
 }

@@ -138,6 +138,8 @@ public:
     base::Offset start() const { return start_; }
     base::Offset end() const { return end_; }
     std::int64_t in_flight() const { return end_ - start_; }
+    /// Those of them that a member holds.
+    std::int64_t acquired_records() const;
     void check_invariants() const;
     /// Formats the state for tests, such as "3..9: 3-4 acknowledged, 5-8 acquired by m1 (2)".
     std::string describe() const;

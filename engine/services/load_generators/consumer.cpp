@@ -183,11 +183,12 @@ void Consumer::handle_message(const rd_kafka_message_t& message) {
     if (reading == Audit::ReadResult::redelivered) ++report_.row.read_again;
     if (reading == Audit::ReadResult::duplicate) ++report_.row.written_twice;
 
-    if (plan_.delay_ms > 0) control_.wait(std::chrono::milliseconds(plan_.delay_ms));
+    if (const std::int32_t delay_ms = control_.delay_ms()) control_.wait(std::chrono::milliseconds(delay_ms));
 }
 
 void Consumer::publish_progress() {
     api::LoadGeneratorRow& row = report_.row;
+    std::get<api::ConsumerPlan>(row.plan).delay_ms = control_.delay_ms();
     row.missing = 0;
     row.partitions.clear();
     for (const auto& [place, position] : positions_) {

@@ -50,6 +50,19 @@ std::string validate_plan(const api::ConsumerPlan& plan) {
     return {};
 }
 
+api::LoadGeneratorPlan with_delay(api::LoadGeneratorPlan plan, std::int32_t delay_ms) {
+    if (auto* reads = std::get_if<api::ConsumerPlan>(&plan)) reads->delay_ms = delay_ms;
+    return plan;
+}
+
+base::Result<> check_delay(const api::LoadGeneratorPlan& plan, std::int32_t delay_ms) {
+    if (!std::holds_alternative<api::ConsumerPlan>(plan))
+        return invalid_generator_error("Only a consumer has a processing time.");
+
+    const std::string error = validate_plan(std::get<api::ConsumerPlan>(with_delay(plan, delay_ms)));
+    return error.empty() ? base::Result<>() : invalid_generator_error(error);
+}
+
 } // namespace
 
 /// One load generator and its thread.
@@ -104,7 +117,7 @@ std::string LoadGenerators::unique_name(const std::string& wanted, bool numbered
         return std::ranges::any_of(generators_,
                                    [&](const auto& one) { return one.second->row.name == name; });
     };
-    if (!numbered && !taken(wanted)) return wanted;
+    if (!numbered && !taken(wanted) && !taken(wanted + "-1")) return wanted;
     for (int number = numbered ? 1 : 2;; ++number)
         if (std::string name = fmt::format("{}-{}", wanted, number); !taken(name)) return name;
 }
@@ -158,6 +171,8 @@ void LoadGenerators::launch(std::int32_t id, std::string name, api::LoadGenerato
     LoadGenerator& one = *generator;
     one.source = std::move(source);
     one.control.set_suspended(suspended_);
+    if (const auto* reads = std::get_if<api::ConsumerPlan>(&row.plan))
+        one.control.set_delay_ms(reads->delay_ms);
     one.thread = std::thread([this, &one] {
         platform::set_niceness(niceness_);
 
@@ -187,13 +202,17 @@ base::Result<> LoadGenerators::apply_control(const api::ControlLoadGenerator& co
         if (!ended) return invalid_generator_error("The load generator is still running.");
         if (target_->get().bootstrap.empty())
             return invalid_generator_error("The cluster is not running. Start it first.");
-        launch(command.id, one.row.name, one.row.plan, one.source);
+        launch(command.id, one.row.name, with_delay(one.row.plan, one.control.delay_ms()), one.source);
         return {};
     case LoadGeneratorAction::forget:
         if (!ended) return invalid_generator_error("The load generator is still running. Stop it first.");
         generators_.erase(found);
         feed_.remove(api::LoadGeneratorKey{command.id});
         return {};
+    case LoadGeneratorAction::set_delay:
+        if (const auto valid = check_delay(one.row.plan, command.delay_ms); !valid) return valid;
+        one.control.set_delay_ms(command.delay_ms);
+        break;
     case LoadGeneratorAction::pause:
         one.control.set_desired_state(DesiredState::pause);
         break;

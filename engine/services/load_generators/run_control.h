@@ -3,6 +3,7 @@
 
 #include "base/clock.h"
 
+#include <atomic>
 #include <condition_variable>
 #include <mutex>
 
@@ -38,6 +39,10 @@ public:
         return suspended_;
     }
 
+    /// A consumer's processing time per record.
+    void set_delay_ms(std::int32_t delay_ms) { delay_ms_ = delay_ms; }
+    std::int32_t delay_ms() const { return delay_ms_; }
+
     /// Sleeps for `timeout`, or until the desired state or the suspension changes.
     void wait(base::Duration timeout) const {
         std::unique_lock lock(mutex_);
@@ -51,6 +56,7 @@ private:
     mutable std::condition_variable changed_;
     DesiredState desired_ = DesiredState::run;
     bool suspended_ = false;
+    std::atomic<std::int32_t> delay_ms_ = 0;
 };
 
 } // namespace workload

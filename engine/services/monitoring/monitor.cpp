@@ -36,6 +36,7 @@ void Monitor::begin(Run run) {
     loop_.post([this, run = std::move(run)] {
         // Skip this second: the previous run may have stored it.
         last_tick_s_ = cluster_.clock.wall_ms() / 1000;
+        began_ms_ = cluster_.clock.wall_ms();
         recorder_.begin(run);
         schedule_tick();
     });
@@ -50,6 +51,7 @@ void Monitor::end() {
         aggregator_ = {};
         clients_ = {};
         traffic_ = {};
+        refetches_ = {};
         awaited_brokers_.clear();
     });
 }
@@ -60,6 +62,7 @@ void Monitor::take(metrics::Sample reading) {
 
         clients_.take(reading);
         traffic_.take(reading);
+        refetches_.take(reading);
         if (reading.frozen) return;
 
         const bool is_last = cluster_.clock.wall_ms() / 1000 != last_tick_s_ &&
@@ -100,10 +103,12 @@ void Monitor::schedule_tick() {
 void Monitor::tick() {
     const std::int64_t now_ms = cluster_.clock.wall_ms();
     last_tick_s_ = now_ms / 1000;
-    aggregator_.tick(cluster_.snapshot(), read_machine_stats(cluster_.disk, recorder_.folder()));
+    aggregator_.tick(cluster_.snapshot(), read_machine_stats(cluster_.disk, recorder_.folder()), now_ms);
     schedule_tick();
 
-    clients_.tick(aggregator_.points(), aggregator_.snapshot(), now_ms);
+    clients_.tick(aggregator_.groups(), aggregator_.snapshot(), now_ms);
+    refetches_.tick(aggregator_.snapshot().groups,
+                    std::bind_front(&metrics::ClientRegistry::groups_of, &clients_), now_ms);
     traffic_.tick();
     request_capture_.expire(cluster_.clock.now());
 
@@ -191,7 +196,8 @@ void Monitor::submit(api::Command command, std::function<void(api::ResponseBody)
     loop_.post([this, command = std::move(command), on_response = std::move(on_response)] {
         std::optional<api::ResponseBody> response;
         command.visit(
-            decltype(api::CaptureCommands() + base::TypeList<api::ReadLatest, api::DescribeTraffic>())(),
+            decltype(api::CaptureCommands() +
+                     base::TypeList<api::ReadLatest, api::DescribeTraffic, api::DescribeGroupProgress>())(),
             [&](const auto& what) { response = handle_command(what); });
         on_response(response ? std::move(*response) : recorder_.handle(command));
     });
@@ -223,6 +229,14 @@ api::ResponseBody Monitor::handle_command(const api::DescribeClients&) {
 
 api::ResponseBody Monitor::handle_command(const api::DescribeTraffic& request) {
     return traffic_.describe(request.window_s);
+}
+
+api::ResponseBody Monitor::handle_command(const api::DescribeGroupProgress& request) {
+    api::GroupProgressResponse response = aggregator_.groups().describe(request);
+    refetches_.describe(request.id, response);
+    if (response.refetches_since_ms)
+        response.refetches_since_ms = std::max(*response.refetches_since_ms, began_ms_);
+    return response;
 }
 
 api::ResponseBody Monitor::handle_command(const api::ReadLogFiles& request) {

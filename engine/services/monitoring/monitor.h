@@ -8,6 +8,7 @@
 #include "kafka/capture/request_capture.h"
 #include "metrics/client_registry.h"
 #include "metrics/metrics_aggregator.h"
+#include "metrics/refetch_history.h"
 #include "metrics/traffic_history.h"
 #include "services/monitoring/recorder.h"
 
@@ -68,6 +69,7 @@ private:
     api::ResponseBody handle_command(const api::DescribeRules&);
     api::ResponseBody handle_command(const api::DescribeClients&);
     api::ResponseBody handle_command(const api::DescribeTraffic& request);
+    api::ResponseBody handle_command(const api::DescribeGroupProgress& request);
     api::ResponseBody handle_command(const api::ReadLogFiles& request);
 
     Cluster cluster_;
@@ -76,6 +78,8 @@ private:
     metrics::MetricsAggregator aggregator_;
     metrics::ClientRegistry clients_;
     metrics::TrafficHistory traffic_;
+    metrics::RefetchHistory refetches_;
+    std::int64_t began_ms_ = 0;
     std::int64_t last_tick_s_ = 0;           ///< The epoch second of the last tick, or of the start.
     std::set<std::int32_t> awaited_brokers_; ///< Brokers whose next sample has not arrived.
     net::Loop loop_{"watch"};

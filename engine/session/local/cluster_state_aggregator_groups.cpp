@@ -34,13 +34,22 @@ void ClusterStateAggregator::apply_report(const node::GroupReport& report) {
         return;
     }
 
-    api::GroupRow row{report.id, report.state, static_cast<std::int32_t>(report.members.size()), {}};
+    api::GroupRow row{.id = report.id,
+                      .state = report.state,
+                      .members = static_cast<std::int32_t>(report.members.size()),
+                      .type = report.type,
+                      .observed_ms = clock_.wall_ms(),
+                      .max_delay_ms = node::GroupReport::interval.count()};
+    for (const auto& member : report.members)
+        row.assignments.push_back({member.id, member.client_id, member.host, member.instance_id});
+
     for (const auto& entry : report.partitions) {
         if (entry.committed >= 0)
             row.offsets.push_back({entry.topic, entry.partition, entry.committed, entry.leader_epoch});
 
-        const bool is_listed = !row.assigned_topics.empty() && row.assigned_topics.back() == entry.topic;
-        if (entry.member >= 0 && !is_listed) row.assigned_topics.push_back(entry.topic);
+        if (entry.member >= 0)
+            row.assignments[static_cast<std::size_t>(entry.member)].partitions.push_back(
+                {entry.topic, entry.partition});
     }
     check_commits(row);
 

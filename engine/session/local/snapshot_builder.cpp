@@ -42,13 +42,19 @@ void SnapshotBuilder::add_topic(const std::string& name, const std::vector<api::
 
 void SnapshotBuilder::add_group(const api::GroupRow& group) {
     snapshot_.groups.push_back(group);
-    for (const api::GroupOffset& place : group.offsets) {
-        const auto topic = topics_.find(place.topic);
-        const auto index = static_cast<std::size_t>(place.partition);
-        if (topic == topics_.end() || index >= topic->second->size()) continue;
+    const auto add_partition = [this](const std::string& name, std::int32_t partition) {
+        const auto topic = topics_.find(name);
+        const auto index = static_cast<std::size_t>(partition);
+        if (topic == topics_.end() || index >= topic->second->size()) return;
+
         const api::PartitionRow& row = (*topic->second)[index];
-        snapshot_.high_watermarks[row.key] = row.high_watermark;
-    }
+        if (snapshot_.logs.try_emplace(row.key, api::log_range_of(row)).second)
+            snapshot_.high_watermarks[row.key] = row.high_watermark;
+    };
+
+    for (const api::GroupOffset& place : group.offsets) add_partition(place.topic, place.partition);
+    for (const api::GroupMember& member : group.assignments)
+        for (const auto& [topic, partition] : member.partitions) add_partition(topic, partition);
 }
 
 /// Names the broker and the AZ that the partition is missing.

@@ -7,7 +7,7 @@ using namespace row_fixtures;
 
 namespace {
 
-using GroupState = StalledGroup::State;
+using StallState = StalledGroup::State;
 
 /// The group "mailer" stands at offset 0 of orders-0, and has read all of payments-0.
 struct WatchedCluster {
@@ -25,7 +25,7 @@ struct WatchedCluster {
         for (const char* topic : {"orders", "payments"})
             put(rows, topic, 0, {1, 2, 3}, {1, 2, 3}, 1).high_watermark = 0;
         mailer() = {"mailer", "", members, {{"orders", 0, 0}, {"payments", 0, 0}}};
-        if (members > 0) mailer().assigned_topics = {"orders", "payments"};
+        if (members > 0) mailer().assignments = {{.partitions = {{"orders", 0}, {"payments", 0}}}};
     }
 
     GroupRow& mailer() { return rows.groups[{"mailer"}]; }
@@ -54,7 +54,7 @@ struct WatchedCluster {
     }
 
     /// Observes once a second, and returns the state of the first group that has one.
-    std::optional<GroupState> after(int seconds, const std::function<void()>& each_second = [] {}) {
+    std::optional<StallState> after(int seconds, const std::function<void()>& each_second = [] {}) {
         for (int second = 0; second < seconds; ++second, now_ms += 1000) {
             each_second();
             watch.observe(rows, clients, now_ms);
@@ -72,9 +72,9 @@ class StalledGroupsTest : public QObject {
     Q_OBJECT
 private slots:
     void a_group_is_judged_by_the_age_of_its_next_record() {
-        const std::tuple<std::int32_t, std::int64_t, std::optional<GroupState>> cases[] = {
-            {1, 10, std::nullopt}, {1, 100, GroupState::stalled}, {1, 200'000, GroupState::stalled},
-            {0, 10, std::nullopt}, {0, 100, GroupState::stopped}, {0, 200'000, GroupState::abandoned}};
+        const std::tuple<std::int32_t, std::int64_t, std::optional<StallState>> cases[] = {
+            {1, 10, std::nullopt}, {1, 100, StallState::stalled}, {1, 200'000, StallState::stalled},
+            {0, 10, std::nullopt}, {0, 100, StallState::stopped}, {0, 200'000, StallState::abandoned}};
 
         for (const auto& [members, age_s, state] : cases) {
             WatchedCluster cluster(members);
@@ -89,7 +89,7 @@ private slots:
         QVERIFY(!cluster.after(3));
         QVERIFY(cluster.watch.awaits_commits());
 
-        QCOMPARE(cluster.after(5), GroupState::stalled);
+        QCOMPARE(cluster.after(5), StallState::stalled);
         QVERIFY(!cluster.watch.awaits_commits());
 
         cluster.mailer().offsets[0].offset = 1;
@@ -104,7 +104,7 @@ private slots:
 
         cluster.write("orders", 0);
         QVERIFY(!cluster.after(30));
-        QCOMPARE(cluster.after(40), GroupState::stalled);
+        QCOMPARE(cluster.after(40), StallState::stalled);
     }
 
     void a_record_whose_arrival_was_seen_is_not_judged_by_its_timestamp() {
@@ -114,7 +114,7 @@ private slots:
             cluster.write("orders", age_s);
             QVERIFY(!cluster.after(50));
             QCOMPARE(cluster.requests, 0);
-            QCOMPARE(cluster.after(20), GroupState::stalled);
+            QCOMPARE(cluster.after(20), StallState::stalled);
         }
     }
 
@@ -122,7 +122,7 @@ private slots:
         WatchedCluster cluster(1);
         cluster.may_read = false;
         cluster.write("orders", 900);
-        QCOMPARE(cluster.after(10), GroupState::unknown);
+        QCOMPARE(cluster.after(10), StallState::unknown);
     }
 
     void a_commit_beyond_the_end_is_out_of_range_unless_the_end_was_only_late() {
@@ -131,7 +131,7 @@ private slots:
         QVERIFY(!cluster.after(7));
         QVERIFY(cluster.watch.awaits_commits());
 
-        QCOMPARE(cluster.after(1), GroupState::out_of_range);
+        QCOMPARE(cluster.after(1), StallState::out_of_range);
         QVERIFY(!cluster.watch.awaits_commits());
         const std::vector<Problem> problems = problems_of(cluster.rows, {}, cluster.watch.stalled());
         QCOMPARE(summary_of(cluster.rows, problems).applications, ApplicationState::degraded);
@@ -144,7 +144,7 @@ private slots:
         WatchedCluster cluster(1);
         cluster.mailer().offsets[0].offset = 5;
         cluster.write("payments", 900);
-        QCOMPARE(cluster.after(10), GroupState::stalled);
+        QCOMPARE(cluster.after(10), StallState::stalled);
     }
 
     void no_commit_is_out_of_range_while_the_ends_cannot_be_polled() {
@@ -173,13 +173,13 @@ private slots:
             cluster.write("payments", 0);
             commit_payment();
         };
-        QCOMPARE(cluster.after(2, keep_up), GroupState::stalled);
+        QCOMPARE(cluster.after(2, keep_up), StallState::stalled);
         QCOMPARE(cluster.watch.stalled()[0].lag, 20);
     }
 
     void a_topic_that_the_members_no_longer_read_is_ignored() {
         WatchedCluster cluster(1);
-        cluster.mailer().assigned_topics = {"payments"};
+        cluster.mailer().assignments = {{.partitions = {{"payments", 0}}}};
         cluster.write("orders", 900);
         QVERIFY(!cluster.after(100));
     }
@@ -194,14 +194,14 @@ private slots:
         QCOMPARE(api::uncommitted_partitions(cluster.mailer(), cluster.rows).size(), 1U);
 
         cluster.write("orders", 0);
-        cluster.mailer().assigned_topics.clear();
-        QCOMPARE(cluster.after(70), GroupState::stalled);
+        cluster.mailer().assignments.clear();
+        QCOMPARE(cluster.after(70), StallState::stalled);
     }
 
     void a_restarted_application_gets_time_to_commit_but_a_crash_loop_does_not() {
         WatchedCluster cluster(0);
         cluster.write("orders", 900);
-        QCOMPARE(cluster.after(10), GroupState::stopped);
+        QCOMPARE(cluster.after(10), StallState::stopped);
 
         const auto crash_or_start = [&] { cluster.mailer().members ^= 1; };
         QVERIFY(!cluster.after(40, crash_or_start));
@@ -212,7 +212,7 @@ private slots:
         WatchedCluster cluster(1);
         cluster.write("orders", 900);
         cluster.write("payments", 900, 1000);
-        QCOMPARE(cluster.after(700, [&] { ++cluster.mailer().offsets[1].offset; }), GroupState::stalled);
+        QCOMPARE(cluster.after(700, [&] { ++cluster.mailer().offsets[1].offset; }), StallState::stalled);
     }
 
     void a_long_commit_interval_is_learnt() {
@@ -223,7 +223,7 @@ private slots:
             cluster.mailer().offsets[0].offset = commit;
         }
         QVERIFY(!cluster.after(400));
-        QCOMPARE(cluster.after(300), GroupState::stalled);
+        QCOMPARE(cluster.after(300), StallState::stalled);
     }
 
     void a_failing_poll_neither_begins_nor_ends_a_stall() {
@@ -266,7 +266,7 @@ private slots:
 
     void a_stopped_application_does_not_hide_an_outage() {
         RowStore rows = three_azs();
-        const std::vector<StalledGroup> groups{{"billing", GroupState::stopped, 5}};
+        const std::vector<StalledGroup> groups{{"billing", StallState::stopped, 5}};
         QCOMPARE(summary_of(rows, problems_of(rows, {}, groups)).verdict, Verdict::healthy);
 
         rows.azs["b"].cut = true;
@@ -279,12 +279,12 @@ private slots:
         WatchedCluster recent(0);
         recent.write("orders", 0);
         QVERIFY(!recent.after(60));
-        QCOMPARE(recent.after(1), GroupState::stopped);
+        QCOMPARE(recent.after(1), StallState::stopped);
 
         WatchedCluster old(0);
         old.write("orders", 86'390);
-        QCOMPARE(old.after(10), GroupState::stopped);
-        QCOMPARE(old.after(1), GroupState::abandoned);
+        QCOMPARE(old.after(10), StallState::stopped);
+        QCOMPARE(old.after(1), StallState::abandoned);
     }
 
     void a_record_without_a_timestamp_is_watched_for_a_minute_and_a_commit_interval() {
@@ -292,13 +292,13 @@ private slots:
         cluster.write("orders", 0);
         cluster.timestamps["orders"] = {-1};
         QVERIFY(!cluster.after(66));
-        QCOMPARE(cluster.after(1), GroupState::stalled);
+        QCOMPARE(cluster.after(1), StallState::stalled);
     }
 
     void a_timestamp_of_zero_is_a_date() {
         WatchedCluster cluster(0);
         cluster.write("orders", noon / 1000);
-        QCOMPARE(cluster.after(1), GroupState::abandoned);
+        QCOMPARE(cluster.after(1), StallState::abandoned);
     }
 
     void a_first_check_waits_only_for_groups_that_may_still_commit() {
@@ -334,10 +334,10 @@ private slots:
     }
 
     void a_group_without_members_is_judged_by_the_client_that_uses_it() {
-        const std::tuple<const char*, std::int32_t, std::optional<GroupState>> cases[] = {
-            {"assigns-itself", 1, GroupState::stalled},
-            {"has-left", 0, GroupState::stopped},
-            {"riparium", 1, GroupState::stopped}, // The window only browses.
+        const std::tuple<const char*, std::int32_t, std::optional<StallState>> cases[] = {
+            {"assigns-itself", 1, StallState::stalled},
+            {"has-left", 0, StallState::stopped},
+            {"riparium", 1, StallState::stopped}, // The window only browses.
             {"riparium-copy", 1, std::nullopt}};  // It reports its own stalls.
 
         for (const auto& [id, connections, expected] : cases) {
@@ -354,7 +354,8 @@ private slots:
             {"group deleted", [](WatchedCluster& it) { it.rows.groups.clear(); }},
             {"offsets deleted", [](WatchedCluster& it) { it.mailer().offsets.clear(); }},
             {"topic deleted", [](WatchedCluster& it) { it.rows.partitions.erase({"orders", 0}); }},
-            {"unsubscribed", [](WatchedCluster& it) { it.mailer().assigned_topics = {"payments"}; }},
+            {"unsubscribed",
+             [](WatchedCluster& it) { it.mailer().assignments = {{.partitions = {{"payments", 0}}}}; }},
             {"records expired", [](WatchedCluster& it) { it.orders().log_start_offset = 1; }},
             {"end unknown", [](WatchedCluster& it) { it.orders().offsets_unknown = true; }},
             {"leader frozen", [](WatchedCluster& it) { it.rows.brokers[{1}].frozen = true; }},
@@ -363,7 +364,7 @@ private slots:
         for (const auto& [name, change] : cases) {
             WatchedCluster cluster(1);
             cluster.write("orders", 900);
-            QCOMPARE(cluster.after(10), GroupState::stalled);
+            QCOMPARE(cluster.after(10), StallState::stalled);
 
             change(cluster);
             FOR_CASE(name, QVERIFY(!cluster.after(1)));
@@ -378,7 +379,7 @@ private slots:
         QVERIFY(!cluster.after(5));
 
         cluster.orders().offsets_unknown = false;
-        QCOMPARE(cluster.after(1), GroupState::stopped);
+        QCOMPARE(cluster.after(1), StallState::stopped);
     }
 
     void only_a_group_that_commits_at_all_has_uncommitted_partitions() {
@@ -424,7 +425,7 @@ private slots:
 
         cluster.mailer().offsets[1].offset = 1;
         QVERIFY(!cluster.after(60));
-        QCOMPARE(cluster.after(1), GroupState::stalled);
+        QCOMPARE(cluster.after(1), StallState::stalled);
     }
 
     void a_group_that_falls_behind_in_a_burst_gets_ten_minutes_to_reach_each_partition() {
@@ -436,16 +437,16 @@ private slots:
 
         cluster.write("orders", 0);
         QVERIFY(!cluster.after(599, commit_payment));
-        QCOMPARE(cluster.after(1, commit_payment), GroupState::stalled);
+        QCOMPARE(cluster.after(1, commit_payment), StallState::stalled);
     }
 
     void without_an_assignment_only_progress_in_the_same_topic_shows_a_blocked_partition() {
-        const std::pair<std::string, std::optional<GroupState>> cases[] = {{"orders", GroupState::stalled},
+        const std::pair<std::string, std::optional<StallState>> cases[] = {{"orders", StallState::stalled},
                                                                            {"payments", std::nullopt}};
 
         for (const auto& [current_topic, expected] : cases) {
             WatchedCluster cluster(1);
-            cluster.mailer().assigned_topics.clear();
+            cluster.mailer().assignments.clear();
             cluster.mailer().offsets = {{"orders", 0, 0}, {current_topic, 1, 0}};
             cluster.write("orders", 900);
 

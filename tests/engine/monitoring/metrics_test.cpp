@@ -5,6 +5,7 @@
 #include "metrics/documents.h"
 #include "metrics/exposition.h"
 #include "metrics/metrics_aggregator.h"
+#include "metrics/refetch_history.h"
 #include "metrics/scraped_metrics.h"
 #include "support/test_program.h"
 
@@ -85,8 +86,10 @@ private slots:
         metrics::MetricsAggregator aggregator;
         aggregator.take(sample);
         aggregator.tick(committed_to(5), {});
-        for (const metrics::Metric& metric : metrics::catalogue())
+        for (const metrics::Metric& metric : metrics::catalogue()) {
+            if (metric.subject == metrics::Subject::whole_group) continue; // These take time to measure.
             FOR_CASE(metric.name, QCOMPARE(metric.is_local, value_of(aggregator, metric.name) >= 0));
+        }
     }
 
     void the_jmx_page_has_the_series_that_public_alert_rules_read() {
@@ -293,61 +296,79 @@ private slots:
 
     void every_client_antipattern_is_detected_and_a_good_client_has_none() {
         metrics::ClientRegistry registry;
-        for (int run = 0; run < 6; ++run) {
-            registry.take(metrics::Sample{.broker = 2,
-                                          .clients = {{{"bad"},
-                                                       {.batches = 600,
-                                                        .bytes_in = 60'000,
-                                                        .weak_acks = 1,
-                                                        .fetch_version = 4,
-                                                        .auto_commit_group = "g"}}}});
-            registry.take(metrics::Sample{.broker = 1 + run % 3,
-                                          .clients = {{{"good"},
-                                                       {.batches = 600,
-                                                        .bytes_in = 6'000'000,
-                                                        .fetch_version = 12,
-                                                        .auto_commit_group = "h"}}}});
+        for (int second = 0; second < 6; ++second) {
+            const metrics::ClientSample bad{
+                .weak_acks = 1, .fetch_version = 4, .produced = {{"t", {.records = 600, .batches = 600}}}};
+            const metrics::ClientSample good{.fetch_version = 12,
+                                             .produced = {{"t", {.records = 600, .batches = 60}}}};
+            const metrics::ClientSample slow{.produced = {{"t", {.records = 2, .batches = 2}}}};
+            registry.take(metrics::Sample{.clients = {{{"bad"}, bad}, {{"good"}, good}, {{"slow"}, slow}}});
             registry.take(api::GroupRebalanced{.group = "g", .members = {{.client_id = "bad"}}});
-            registry.tick({{{"SumOffsetLag", 0, "t", "g"}, 5000}, {{"EstimatedMaxTimeLag", 0, "t", "g"}, 60}},
-                          {.brokers = {{}, {}, {}}}, 0);
+            registry.tick({}, {}, 0);
         }
 
-        QCOMPARE(registry.clients()[0].findings.size(), 6U);
-        QCOMPARE(registry.clients()[1].findings.size(), 0U);
-
+        QCOMPARE(registry.clients()[0].findings.size(), 4U);
+        VERIFY_EMPTY(registry.clients()[1].findings);
+        VERIFY_EMPTY(registry.clients()[2].findings);
         for (int second = 0; second < 300; ++second) registry.tick({}, {}, 0);
         VERIFY_EMPTY(registry.clients());
     }
-
-    void a_consumer_is_degraded_while_its_lag_grows_and_recovers() {
+    void a_consumer_is_degraded_while_its_group_falls_behind_and_recovers() {
         metrics::ClientRegistry registry;
-        std::int64_t offset = 0, lag = 0;
+        metrics::GroupMetrics groups;
+        api::GroupRow row{.id = "g", .members = 1, .offsets = {{"t", 0, 0}}, .max_delay_ms = 1000};
+        std::int64_t end = 0, now_ms = 0;
 
-        const auto run = [&](int seconds, std::int64_t growth) {
+        const auto run = [&](int seconds, std::int64_t written) {
             for (int second = 0; second < seconds; ++second) {
-                if (second % 5 == 0) offset += 50;
-                lag += growth;
-                registry.take(metrics::Sample{.broker = 1,
-                                              .clients = {{{"slow"}, {.connections = 1, .groups = {"g"}}}}});
-                registry.tick({{{"SumOffsetLag", 0, "t", "g"}, static_cast<double>(lag)}},
-                              {.groups = {{"g", "Stable", 1, {{"t", 0, offset}}}}}, 1000);
+                if (second % 5 == 0 && row.members > 0) row.offsets[0].offset += 50;
+                end += written;
+                now_ms += 1000;
+
+                metrics::Sample sample{.broker = 1};
+                if (row.members > 0) sample.clients = {{{"slow"}, {.connections = 1, .groups = {"g"}}}};
+                registry.take(sample);
+                groups.tick(
+                    std::array{&std::as_const(row)}, [&](const auto&) { return api::LogRange{0, end}; },
+                    now_ms);
+                registry.tick(groups, {}, now_ms);
             }
             return registry.clients().at(0).health.cause;
         };
 
         QCOMPARE(run(30, 100), api::ClientCause::lag_growing);
-        QCOMPARE(run(15, -10), api::ClientCause::none);
+        QCOMPARE(run(15, 0), api::ClientCause::none);
 
         // Killing it solves nothing.
         QCOMPARE(run(30, 100), api::ClientCause::lag_growing);
-        for (int second = 0; second < 70; ++second) {
-            registry.take(metrics::Sample{.broker = 1});
-            registry.tick({{{"SumOffsetLag", 0, "t", "g"}, static_cast<double>(++lag)}},
-                          {.groups = {{"g", "Empty", 0, {{"t", 0, offset}}}}}, 1000);
-            QCOMPARE(registry.clients().at(0).health.group, "g");
-        }
+        row.members = 0;
+        for (int second = 0; second < 70; ++second) QCOMPARE(run(1, 100), api::ClientCause::lag_growing);
     }
+    void records_count_as_fetched_again_whichever_broker_reports_first() {
+        const auto fetches = [](const char* client, std::int64_t from, std::int64_t to, int second) {
+            const metrics::FetchedRange range{0, from, to, base::Instant(std::chrono::seconds(second))};
+            return metrics::Sample{.clients = {{{client}, {.fetched = {{"t", {.ranges = {{0, {range}}}}}}}}}};
+        };
+        const auto groups_of = [](const api::ClientName& name) {
+            return name.id == "shared" ? std::vector<std::string>{"g", "h"} : std::vector<std::string>{"g"};
+        };
 
+        metrics::RefetchHistory history;
+        history.take(fetches("new", 100, 150, 2));
+        history.take(fetches("old", 0, 145, 1));
+        history.tick({{"g"}}, groups_of, 5000);
+
+        api::GroupProgressResponse response;
+        history.describe("g", response);
+        QCOMPARE(response.refetches.size(), 1U);
+        QCOMPARE(response.refetches[0].records, 45);
+        QCOMPARE(response.refetches_since_ms, 0);
+
+        history.take(fetches("shared", 0, 10, 3));
+        history.tick({{"g"}}, groups_of, 6000);
+        history.describe("g", response);
+        QCOMPARE(response.refetches_since_ms, 6000);
+    }
     void an_anonymous_client_that_returns_with_a_login_is_listed_once() {
         metrics::ClientRegistry registry;
         for (const char* principal : {"User:ANONYMOUS", "User:alice"}) {

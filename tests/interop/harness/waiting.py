@@ -46,5 +46,5 @@ def until_equal(probe, expected, seconds=TIMEOUT_SECONDS):
 
 
 def simulate_delay(due):
-    """Blocks until `due`, an instant of time.monotonic(). It is for a simulated network, not for tests."""
+    """Blocks until `due`, an instant of time.monotonic(). It paces a simulated network or workload."""
     time.sleep(max(0, due - time.monotonic()))

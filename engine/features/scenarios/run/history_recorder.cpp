@@ -97,7 +97,7 @@ void HistoryRecorder::update(std::chrono::milliseconds wait) {
     for (const std::string& id : application_.groups()) {
         const auto group = session_.rows().groups.find({id});
         if (group != session_.rows().groups.end())
-            application_.add_assignment(id, group->second.assigned_topics);
+            application_.add_assignment(id, group->second.assigned_topics());
     }
 
     send_expiries();

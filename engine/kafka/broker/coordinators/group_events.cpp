@@ -12,6 +12,19 @@ api::GroupCause cause_of(groups::Cause cause) {
     return static_cast<api::GroupCause>(cause);
 }
 
+std::int64_t whole_ms(base::Duration duration) {
+    return std::chrono::duration_cast<std::chrono::milliseconds>(duration).count();
+}
+
+std::vector<api::Handover> to_api_handovers(std::vector<groups::Handover> handovers) {
+    std::vector<api::Handover> all;
+    for (groups::Handover& it : handovers) {
+        all.push_back({std::move(it.partitions), it.released.transform(whole_ms),
+                       it.assigned.transform(whole_ms), std::move(it.member)});
+    }
+    return all;
+}
+
 } // namespace
 
 api::GroupRebalanced to_rebalance_event(groups::Rebalance rebalance, base::BrokerId coordinator) {
@@ -21,7 +34,8 @@ api::GroupRebalanced to_rebalance_event(groups::Rebalance rebalance, base::Broke
     event.generation_before = rebalance.generation_before;
     event.generation = rebalance.generation;
     event.assignor = std::move(rebalance.protocol);
-    event.pause_ms = std::chrono::duration_cast<std::chrono::milliseconds>(rebalance.pause).count();
+    event.pause_ms = whole_ms(rebalance.pause);
+    event.handovers = std::move(rebalance.handovers).transform(to_api_handovers);
 
     for (groups::Part& part : rebalance.parts) {
         api::RebalanceParticipant& member = event.members.emplace_back();

@@ -178,13 +178,13 @@ node::GroupReport describe_share_group(const groups::ShareGroups& core, const st
     report.state = described.group_state;
     report.generation = described.group_epoch;
 
-    std::map<std::pair<std::string, std::int32_t>, std::int32_t> readers;
+    std::multimap<std::pair<std::string, std::int32_t>, std::int32_t> readers;
     for (const auto& member : described.members) {
         const auto number = static_cast<std::int32_t>(report.members.size());
         report.members.push_back({member.member_id, std::nullopt, member.client_id, member.client_host});
         for (const auto& topic : member.assignment.topic_partitions) {
             for (const std::int32_t index : topic.partitions)
-                readers.try_emplace({topic.topic_name, index}, number);
+                readers.emplace(std::pair(topic.topic_name, index), number);
         }
     }
 

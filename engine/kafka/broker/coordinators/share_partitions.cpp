@@ -269,6 +269,15 @@ void SharePartitions::release(const ShareKey& key, const std::string& member) {
     on_change_(key);
 }
 
+std::map<std::string, std::int64_t> SharePartitions::acquired_records() const {
+    std::map<std::string, std::int64_t> records;
+    for (const auto& [partition, groups] : entries_) {
+        for (const auto& [group, entry] : groups)
+            if (entry->core) records[group] += entry->core->acquired_records();
+    }
+    return records;
+}
+
 void SharePartitions::group_left(const std::string& group) {
     std::vector<EntryPtr> left;
     for (const auto& [partition, groups] : entries_)

@@ -51,6 +51,8 @@ public:
                      std::span<const shares::Acknowledgement> acknowledgements, const OnDone& done);
     /// Releases the records of a member that has left.
     void release(const shares::ShareKey& key, const std::string& member);
+    /// By group, the records that members hold now.
+    std::map<std::string, std::int64_t> acquired_records() const;
     /// Called when the group has no more members on this broker.
     void group_left(const std::string& group);
     /// The partition's leader or epoch has changed, or it was deleted.

@@ -230,9 +230,12 @@ void FetchHandler::reply(Fetch& fetch, Read read) {
         const auto bytes = static_cast<std::int64_t>(part.data.records.size());
         if (bytes > 0 || part.data.error_code != 0) {
             const metadata::TopicInfo* topic = broker_.image().topic(part.item->key.topic);
-            broker_.accounting().clients().record_flow(fetch.request.connection(),
-                                                       Clients::Direction::fetched, topic, part.offsets,
-                                                       bytes, part.data.error_code);
+            const auto& requested = part.item->fetch_params;
+            const metrics::FetchedRange range{requested.partition, requested.fetch_offset,
+                                              requested.fetch_offset + part.offsets,
+                                              broker_.loop().turn_time()};
+            broker_.accounting().clients().record_fetched(fetch.request.connection(), topic, range, bytes,
+                                                          part.data.error_code);
             if (auto* activity = fetch.request.activity())
                 activity->add(fetch_action(part, topic, reads_committed(fetch)));
         }

@@ -251,7 +251,6 @@ void handle_offset_commit(BrokerContext& broker, node::Request request) {
     wire::OffsetCommitRequest& body = commit->body;
     if (!commit->request.read(body)) return;
 
-    Clients::record_commit(commit->request.connection(), body.group_id, broker.loop().turn_time());
     if (commit->request.version() >= first_topic_id_version) {
         fill_names(broker, body.topics);
         commit->ids = ids_of(body.topics);

@@ -66,13 +66,20 @@ bool has_transactional_records(const wire::ProduceRequest& request) {
     });
 }
 
+void record_codec(const node::Request& request, const base::Buffer& batch) {
+    Clients::Client* client = Clients::find_client(request.connection());
+    const auto header = records::parse_header(batch.bytes());
+    if (client && header)
+        client->reading.codecs |= static_cast<std::uint8_t>(1U << std::to_underlying(header->codec()));
+}
+
 /// `topic` is a topic of a response, which has either a name or an ID.
 void record_produce_flow(BrokerContext& broker, const node::Request& request, const auto& topic,
-                         std::int64_t records, std::int64_t bytes, std::int16_t error_code) {
+                         const auto& partition, std::int64_t records, std::int64_t bytes) {
     const auto* known =
         topic.name.empty() ? broker.image().topic(topic.topic_id) : broker.image().topic(topic.name);
-    broker.accounting().clients().record_flow(request.connection(), Clients::Direction::produced, known,
-                                              records, bytes, error_code);
+    broker.accounting().clients().record_produced(request.connection(), known, partition.index, records,
+                                                  bytes, partition.error_code);
 }
 
 } // namespace
@@ -276,6 +283,7 @@ bool ProduceHandler::produce_partition(Job& job) {
     const ProduceOptions options{request.acks, version, 0, deadline};
     const base::Buffer batch = batch_of(data.records);
 
+    record_codec(pending.request, batch);
     auto validated = validate(job, partition, batch);
     if (!validated) return false;
     limit_memory(job, *validated);
@@ -344,6 +352,10 @@ void ProduceHandler::append_produced(Partition& partition, const Slot& at, std::
         }
         return;
     }
+
+    const bool is_duplicate = produced.bytes == 0;
+    if (auto* client = Clients::find_client(at.pending->request.connection()); client && is_duplicate)
+        ++client->reading.retriable_batches;
 
     at.pending->bytes += produced.bytes;
     at.pending->partition_throttle =
@@ -468,7 +480,7 @@ void ProduceHandler::send_queued_results() {
         } else {
             broker_.accounting().record_produced(slot.pending->request, slot.bytes, slot.records);
             record_produce_flow(broker_, slot.pending->request, slot.pending->response.responses[slot.topic],
-                                slot.records, slot.bytes, 0);
+                                response, slot.records, slot.bytes);
         }
 
         if (--slot.pending->pending_count == 0) finish(*slot.pending);
@@ -490,7 +502,7 @@ void ProduceHandler::finish(Pending& pending) {
             broker_.accounting().meter().count(metrics::Counter::produced_batches);
             broker_.accounting().meter().count(metrics::Counter::failed_batches, partition.error_code != 0);
             if (partition.error_code != 0)
-                record_produce_flow(broker_, pending.request, topic, 0, 0, partition.error_code);
+                record_produce_flow(broker_, pending.request, topic, partition, 0, 0);
         }
     }
 

@@ -32,6 +32,7 @@ public:
 
     void fetch(node::Request request);
     void acknowledge(node::Request request);
+    std::map<std::string, std::int64_t> acquired_records() const { return partitions_.acquired_records(); }
 
     // ---- notifications from the broker
 

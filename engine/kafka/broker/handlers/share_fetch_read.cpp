@@ -2,6 +2,8 @@
 
 #include "kafka/broker/broker_context.h"
 #include "kafka/broker/handlers/share_fetch.h"
+#include "kafka/broker/meter.h"
+#include "kafka/broker/quotas/client_accounting.h"
 #include "kafka/broker/replication/replica_manager.h"
 #include "kafka/broker/tiered/reads/remote_reads.h"
 #include "kafka/node/codes.h"
@@ -172,6 +174,8 @@ std::int64_t ShareFetchHandler::acquire(Fetch& fetch, Part& part, std::int64_t r
         acquired.last_offset = range.last.value;
         acquired.delivery_count = range.deliveries;
         count += range.last - range.first + 1;
+        if (range.deliveries > 1)
+            broker_.accounting().meter().count_redelivered(part.key.group, range.last - range.first + 1);
     }
 
     row.records = wire::Records::of(batches_in_range(part.read.data, got.front().first, got.back().last));

@@ -92,16 +92,23 @@ std::optional<Rebalance> trace_consumer_change(const Now& now, Group& group, con
         if (const ConsumerMember* successor = updated.member(id) ? nullptr : successor_of(member, updated)) {
             group.trace->renamed(id, successor->id);
             group.trace->record_cause(to_part(*successor, Cause::restarted));
+            group.trace->forget_handovers(); // When the member stopped is not recorded.
         }
     }
-    for (Part& part : causes) group.trace->record_cause(std::move(part));
+    for (Part& part : causes) {
+        if (part.cause == Cause::session_timeout)
+            group.trace->release(part.member, now.instant - std::chrono::milliseconds(part.timeout_ms));
+        group.trace->record_cause(std::move(part));
+    }
+
+    const std::vector<Part> assignments = current_assignments(updated, topics);
+    group.trace->observe(assignments, now.instant);
 
     const bool settled = std::ranges::all_of(
         updated.members(), [&](const auto& entry) { return entry.second.reconciled_to(updated.epoch()); });
     if (!settled) return std::nullopt; // An empty group counts as settled.
 
-    Rebalance over = std::exchange(group.trace, std::nullopt)
-                         ->end(current_assignments(updated, topics), updated.epoch(), now.instant);
+    Rebalance over = std::exchange(group.trace, std::nullopt)->end(assignments, updated.epoch(), now.instant);
     over.group = group.id();
     if (!updated.members().empty())
         over.protocol = updated.preferred_assignor().value_or(settings.consumer_assignors.at(0));

@@ -96,15 +96,20 @@ void StreamsSessions::trace_change(const Context& context, const StreamsGroup& u
 
         const auto timeout = timed_out.extract(id);
         Part part = streams_part(member, timeout ? timeout.mapped() : Cause::left);
-        if (part.cause == Cause::session_timeout) part.timeout_ms = context.settings.session_timeout_ms;
+        if (part.cause == Cause::session_timeout) {
+            part.timeout_ms = context.settings.session_timeout_ms;
+            trace_->release(id, context.now.instant - milliseconds(part.timeout_ms));
+        }
         if (part.cause == Cause::rebalance_timeout) part.timeout_ms = member.metadata.rebalance_timeout_ms;
         trace_->record_cause(std::move(part));
     }
 
+    const std::vector<Part> assignments = streams_parts(updated, context.topics);
+    trace_->observe(assignments, context.now.instant);
     if (!updated.members().empty() && updated.state_name() != "Stable") return;
 
-    Rebalance& over = context.ready.rebalances.emplace_back(
-        trace_->end(streams_parts(updated, context.topics), updated.epoch(), context.now.instant));
+    Rebalance& over =
+        context.ready.rebalances.emplace_back(trace_->end(assignments, updated.epoch(), context.now.instant));
     over.group = context.id;
     if (!updated.members().empty()) over.protocol = sticky_assignor;
     trace_.reset();

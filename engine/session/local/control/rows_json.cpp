@@ -60,6 +60,7 @@ BOOST_DESCRIBE_STRUCT(PlanProgress, (),
                        actual_throttle))
 BOOST_DESCRIBE_STRUCT(RebalanceParticipant, (),
                       (member, client_id, host, cause, stays, before, after, instance))
+BOOST_DESCRIBE_STRUCT(Handover, (), (partitions, released_ms, assigned_ms, member))
 
 BOOST_DESCRIBE_STRUCT(ClusterStateChanged, (), (state, failure))
 BOOST_DESCRIBE_STRUCT(BrokerStateChanged, (), (broker, state, reason))
@@ -82,7 +83,8 @@ BOOST_DESCRIBE_STRUCT(BrokerRecovery, (), (broker, step, new_volume, delay_ms, f
 BOOST_DESCRIBE_STRUCT(BrokerAdded, (), (broker, az))
 BOOST_DESCRIBE_STRUCT(BrokerRemoved, (), (broker))
 BOOST_DESCRIBE_STRUCT(LoadGeneratorChanged, (), (name, state))
-BOOST_DESCRIBE_STRUCT(GroupRebalanced, (), (group, coordinator, generation, assignor, pause_ms, members))
+BOOST_DESCRIBE_STRUCT(GroupRebalanced, (),
+                      (group, coordinator, generation, assignor, pause_ms, members, handovers))
 BOOST_DESCRIBE_STRUCT(GroupCoordinatorLoaded, (), (group, coordinator, members))
 BOOST_DESCRIBE_STRUCT(AlarmChanged, (), (name))
 } // namespace api

@@ -39,7 +39,8 @@ BOOST_DESCRIBE_STRUCT(All<api::BrokerRemoved>, (), (broker))
 BOOST_DESCRIBE_STRUCT(All<api::StartupFindingReported>, (), (finding))
 BOOST_DESCRIBE_STRUCT(All<api::LoadGeneratorChanged>, (), (name, state))
 BOOST_DESCRIBE_STRUCT(All<api::GroupRebalanced>, (),
-                      (group, coordinator, generation_before, generation, assignor, pause_ms, members))
+                      (group, coordinator, generation_before, generation, assignor, pause_ms, members,
+                       handovers))
 BOOST_DESCRIBE_STRUCT(All<api::GroupCoordinatorLoaded>, (), (group, coordinator, members))
 BOOST_DESCRIBE_STRUCT(All<api::AccessRefused>, (),
                       (cause, broker, listener, host, client_id, principal, detail, api, operation, resource,
@@ -58,6 +59,7 @@ BOOST_DESCRIBE_STRUCT(All<api::Finding>, (), (kind, broker, az, replicas))
 BOOST_DESCRIBE_STRUCT(All<api::RebalanceParticipant>, (),
                       (member, client_id, host, instance, cause, client_reason, timeout_ms, stays, before,
                        after))
+BOOST_DESCRIBE_STRUCT(All<api::Handover>, (), (partitions, released_ms, assigned_ms, member))
 BOOST_DESCRIBE_STRUCT(All<api::ResourcePattern>, (), (kind, name, pattern))
 BOOST_DESCRIBE_STRUCT(All<api::Acl>, (), (resource, principal, host, operation, allow))
 BOOST_DESCRIBE_STRUCT(All<api::Series>, (), (metric, broker, topic, group, partition, authentication))

@@ -90,6 +90,7 @@ void MonitoringService::register_commands(router::CommandRouter& router) {
     router.add_all(MonitoringQueries(), when_format_supported, forward);
     router.add_all(api::CaptureCommands(), {}, forward);
     router.add_all(api::TrafficCommands(), {}, forward);
+    router.add_all(api::ProgressCommands(), {}, forward);
     router.add_all(MonitoringChanges(), approvals_.when_safe_to_write(), forward);
 }
 

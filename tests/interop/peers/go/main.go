@@ -112,6 +112,10 @@ func handle(to client, verb string, words []string) ([]string, error) {
 
 func main() {
 	brokers := strings.Split(os.Args[2], ",")
+	if os.Args[1] == "franz-member" {
+		logRebalances(brokers, os.Args[3], os.Args[4])
+		return
+	}
 	var to client = newFranz(brokers)
 	switch os.Args[1] {
 	case "sarama":
