@@ -67,36 +67,6 @@ base::Result<> read_passed_ends(BlockingSession& session, api::RowStore& rows) {
     return {};
 }
 
-base::Result<std::vector<api::StalledGroup>> read_stalled_groups(BlockingSession& session, api::RowStore rows,
-                                                                 std::span<const api::Client> clients,
-                                                                 const HealthOptions& options) {
-    // The loop below does not wait for polls.
-    if (rows.cluster.external)
-        for (auto& [kind, status] : rows.cluster.external->data) status.interval_ms = 0;
-
-    api::GroupWatch watch(options.commit_wait_ms);
-    const std::int64_t started_ms = base::SystemClock().wall_ms();
-    watch.observe(rows, clients, started_ms);
-    if (!watch.next_request() && !watch.awaits_commits()) return watch.stalled();
-
-    const DelayedProgress progress("Checking the consumer groups");
-    for (std::int64_t now_ms = started_ms;;) {
-        while (const auto request = watch.next_request()) {
-            const auto response = check(session, *request);
-            if (!response) return response.error();
-            watch.add_response(*request, *response);
-        }
-        if (!watch.awaits_commits() || now_ms - started_ms > options.commit_wait_ms) return watch.stalled();
-
-        std::this_thread::sleep_for(std::chrono::seconds(1));
-        if (const auto read = read_commits(session, rows); !read) return read.error();
-        if (const auto read = read_passed_ends(session, rows); !read) return read.error();
-
-        now_ms = base::SystemClock().wall_ms();
-        watch.observe(rows, clients, now_ms);
-    }
-}
-
 api::ApplicationReadings read_applications(const Invocation& call, BlockingSession& cluster,
                                            const HealthOptions& options) {
     if (cluster.rows().cluster.state != api::ClusterState::running) return {};
@@ -239,6 +209,36 @@ std::string practice_lines(api::PracticeFinding finding, const HealthReport& rep
 }
 
 } // namespace
+
+base::Result<std::vector<api::StalledGroup>> read_stalled_groups(BlockingSession& session, api::RowStore rows,
+                                                                 std::span<const api::Client> clients,
+                                                                 const HealthOptions& options) {
+    // The loop below does not wait for polls.
+    if (rows.cluster.external)
+        for (auto& [kind, status] : rows.cluster.external->data) status.interval_ms = 0;
+
+    api::GroupWatch watch(options.commit_wait_ms);
+    const std::int64_t started_ms = base::SystemClock().wall_ms();
+    watch.observe(rows, clients, started_ms);
+    if (!watch.next_request() && !watch.awaits_commits()) return watch.stalled();
+
+    const DelayedProgress progress("Checking the consumer groups");
+    for (std::int64_t now_ms = started_ms;;) {
+        while (const auto request = watch.next_request()) {
+            const auto response = check(session, *request);
+            if (!response) return response.error();
+            watch.add_response(*request, *response);
+        }
+        if (!watch.awaits_commits() || now_ms - started_ms > options.commit_wait_ms) return watch.stalled();
+
+        std::this_thread::sleep_for(std::chrono::seconds(1));
+        if (const auto read = read_commits(session, rows); !read) return read.error();
+        if (const auto read = read_passed_ends(session, rows); !read) return read.error();
+
+        now_ms = base::SystemClock().wall_ms();
+        watch.observe(rows, clients, now_ms);
+    }
+}
 
 std::string cluster_options_of(const Invocation& call) {
     std::string options;

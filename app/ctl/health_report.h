@@ -22,6 +22,11 @@ struct HealthOptions {
 /// Blocks for up to `commit_wait_ms` if a group seems stalled. REQUIRES: `cluster` has its rows.
 HealthReport read_health(const Invocation& call, BlockingSession& cluster, const HealthOptions& options);
 
+/// Watches the groups of `rows` for up to `commit_wait_ms`.
+base::Result<std::vector<api::StalledGroup>> read_stalled_groups(BlockingSession& session, api::RowStore rows,
+                                                                 std::span<const api::Client> clients,
+                                                                 const HealthOptions& options);
+
 /// The problems and the best practices, each with the commands that help.
 std::string health_report_text(const HealthReport& report, const api::RowStore& rows);
 void add_health_json(boost::json::object& status, const HealthReport& report, const api::RowStore& rows);

@@ -5,6 +5,7 @@
 #include "api/commands/topic_commands.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/commands/group_offsets.h"
+#include "app/ctl/commands/group_progress.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 
@@ -275,14 +276,22 @@ void group_describe(const Invocation& call) {
     BlockingSession cluster(call);
     const auto groups = describe_named_groups(cluster, call.arguments);
 
-    std::string text;
+    std::vector<GroupReading> readings;
     json::array all;
     for (const GroupLag& details : fetch_group_lags(cluster, groups)) {
-        text += (text.empty() ? "" : "\n") + text_of(details);
+        if (!call.wants_json()) print((all.empty() ? "" : "\n") + text_of(details));
         all.push_back(json_of(details));
+        readings.push_back({details.group, details.starts, details.ends});
     }
 
-    print_result(call, all, text);
+    const std::vector<GroupOutlook> outlooks = read_outlooks(call, cluster, std::move(readings));
+    for (std::size_t i = 0; i < outlooks.size(); ++i) {
+        add_outlook_json(all[i].as_object(), outlooks[i]);
+        const std::string text = call.wants_json() ? "" : outlook_text(outlooks[i]);
+        if (!text.empty())
+            print((outlooks.size() > 1 ? printable(outlooks[i].progress.id) + ": " : "") + text);
+    }
+    if (call.wants_json()) print_json(all);
 }
 
 void group_delete(const Invocation& call) {
@@ -339,10 +348,12 @@ Commands group_commands() {
 
         {"group describe",
          "GROUP...",
-         "Show a group's members, offsets and lag per partition",
+         "Show a group's members, its lag, and when it will catch up",
          Target::brokers,
          group_describe,
          {output_option},
+         "On an external cluster, a group that is behind is watched for up to 18 seconds. "
+         "`group list` gives the lag without waiting.\n"
          "  ripariumctl group describe billing"},
 
         {"group delete",

@@ -28,6 +28,7 @@
 #include "session/local/topology/node_list.h"
 
 #include <boost/json/serialize.hpp>
+#include <boost/json/value_from.hpp>
 #include <cmath>
 #include <fmt/ranges.h>
 #include <set>
@@ -155,22 +156,28 @@ std::int32_t parse_seconds_option(const Invocation& call, std::string_view optio
     throw UsageError(fmt::format("{} must be whole seconds from 1s to 30d.", option));
 }
 
-constexpr std::string_view client_finding_names[] = {"no_acks_all",     "one_bootstrap_address",
-                                                     "old_protocol",    "tiny_batches",
-                                                     "rebalance_storm", "auto_commit_with_lag"};
+constexpr std::string_view client_finding_names[] = {"no_acks_all", "old_protocol", "tiny_batches",
+                                                     "rebalance_storm"};
 
-std::string advice_for(const api::ClientFinding& it) {
-    constexpr std::string_view messages[] = {
-        "writes with acks={1}: unreplicated records are lost if the leader fails. Set acks=all.",
-        "bootstrapped {1} times in a row at broker {0}: if that is its only bootstrap address, name one in "
-        "each AZ.",
-        "uses {0} version {1}, which predates Kafka 2.1. Kafka 4 may reject it. Update its library.",
-        "sends many batches of {1} bytes. Raise linger.ms.",
-        "is in group {0}, which rebalanced {1} times in a minute. See max.poll.interval.ms and "
-        "group.instance.id.",
-        "commits every 5 s while group {0} is {1} records behind. If that is enable.auto.commit, commit what "
-        "has been processed instead."};
-    return fmt::format(fmt::runtime(base::name_of_enum(messages, it.kind)), it.subject, it.amount);
+json::value producer_json(const std::optional<api::ProducerStats>& stats) {
+    if (!stats) return {};
+
+    constexpr std::string_view codec_names[] = {"none", "gzip", "snappy", "lz4", "zstd"};
+    json::array compression;
+    for (const api::Compression codec : stats->compression)
+        compression.emplace_back(base::name_of_enum(codec_names, codec));
+
+    const auto or_null = [](const auto& value) { return value ? json::value(*value) : json::value(); };
+    return {{"record_rate", or_null(stats->record_rate)},
+            {"records", stats->records},
+            {"batches", stats->batches},
+            {"bytes", or_null(stats->bytes)},
+            {"compression", std::move(compression)},
+            {"acks", or_null(stats->acks)},
+            {"retries", or_null(stats->retries)},
+            {"latency_p50_us", or_null(stats->latency_p50_us)},
+            {"latency_p99_us", or_null(stats->latency_p99_us)},
+            {"partition_records", json::value_from(stats->partition_records)}};
 }
 
 std::string clients_table(std::vector<api::Client> clients, std::size_t max_rows) {
@@ -372,7 +379,7 @@ void top(const Invocation& call) {
         page += pivot({"TOPIC", "IN B/S", "RECORDS/S", "OUT B/S", "BYTES ON DISK"}, latest.points, topic,
                       {"BytesInPerSec", "MessagesInPerSec", "BytesOutPerSec", "LogSizeBytes"}, max_rows);
         page += pivot({"GROUP", "LAG", "WORST PARTITION", "SECONDS TO CATCH UP"}, latest.points, group,
-                      {"SumOffsetLag", "MaxOffsetLag", "EstimatedMaxTimeLag"}, max_rows);
+                      {"SumOffsetLag", "MaxOffsetLag", "GroupCatchUpTime"}, max_rows);
         page += external ? external_footer(*external) : clients_table(response.clients, max_rows);
         if (!live) return print(page);
         const int columns = screen ? screen->columns : 0;
@@ -402,9 +409,13 @@ void clients(const Invocation& call) {
             advice +=
                 printable(api::client_title(it.name).english() + ": " + health_cause_text(it.health)) + '\n';
         }
-        for (const api::ClientFinding& finding : it.findings) {
-            findings[base::name_of_enum(client_finding_names, finding.kind)] = advice_for(finding);
-            advice += printable(api::client_title(it.name).english() + ' ' + advice_for(finding)) + '\n';
+        for (const api::ClientFinding& finding : it.findings)
+            findings[base::name_of_enum(client_finding_names, finding.kind)] =
+                api::advice_text(finding).english();
+        if (!it.findings.empty()) {
+            advice += printable(api::client_title(it.name).english() + ": " +
+                                api::advice_text(it.findings.front()).english()) +
+                      '\n';
         }
 
         all.push_back({{"client_id", it.name.id},
@@ -421,6 +432,7 @@ void clients(const Invocation& call) {
                        {"bytes_out_rate", base::json_number(it.bytes_out_rate)},
                        {"throttle_ms", it.throttle_ms},
                        {"health", health_json(it.health)},
+                       {"producer", producer_json(it.producer)},
                        {"findings", std::move(findings)}});
 
         json::object& entry = all.back().as_object();

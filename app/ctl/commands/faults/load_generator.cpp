@@ -146,9 +146,11 @@ void generator_list(const Invocation& call) {
 template <api::LoadGeneratorAction Action>
 void control_generator(const Invocation& call) {
     using enum api::LoadGeneratorAction;
-    constexpr std::array verbs{"Paused", "Resumed", "Stopped", "Killed", "Started", "Removed"};
+    constexpr std::array verbs{"Paused", "Resumed", "Stopped", "Killed", "Started", "Removed", "Changed"};
 
     const std::string& name = call.arguments[0];
+    if (Action == set_delay && !call.has("--delay")) throw UsageError("workload set requires --delay TIME.");
+    const std::int32_t delay_ms = Action == set_delay ? duration_ms_option(call, "--delay", 0, 60'000, 0) : 0;
     BlockingSession cluster(call, BlockingSession::Rows::with);
 
     const auto& rows = cluster.rows().load_generators;
@@ -159,7 +161,7 @@ void control_generator(const Invocation& call) {
     }
 
     const api::LoadGeneratorKey key = found->first;
-    cluster.ask(api::ControlLoadGenerator{key.id, Action});
+    cluster.ask(api::ControlLoadGenerator{key.id, Action, delay_ms});
 
     // Wait for the end, so that the counters are final and `start` or `remove` can follow.
     while ((Action == stop || Action == kill) && rows.contains(key) && !api::has_ended(rows.at(key).state))
@@ -232,6 +234,14 @@ Commands load_generator_control_commands() {
          control_generator<pause>,
          {},
          "  ripariumctl workload pause consumer"},
+
+        {"workload set",
+         "NAME",
+         "Slow a running consumer down, or speed it up",
+         Target::local_cluster,
+         control_generator<set_delay>,
+         {{"--delay", "TIME", "Processing time per record"}},
+         "  ripariumctl workload set consumer --delay 50ms"},
 
         {"workload resume",
          "NAME",
