@@ -31,12 +31,14 @@ add_executable(riparium_polling_bench EXCLUDE_FROM_ALL polling.cpp)
 target_include_directories(riparium_polling_bench PRIVATE "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_polling_bench PRIVATE riparium_features)
 
-# The window's event-loop gap with a data flow graph of 200 nodes, with 30 brokers on the canvas, and with eight tabs.
+# The window's event-loop gap with a data flow graph of 200 nodes, with 30 brokers on the canvas, with 1,000 groups, and with eight tabs.
 if(RIPARIUM_UI)
     add_executable(riparium_flow_bench EXCLUDE_FROM_ALL data_flow.cpp)
     target_link_libraries(riparium_flow_bench PRIVATE riparium_ui_test_support)
     add_executable(riparium_canvas_bench EXCLUDE_FROM_ALL canvas.cpp event_loop_gap.h)
     target_link_libraries(riparium_canvas_bench PRIVATE riparium_ui_test_support)
+    add_executable(riparium_applications_bench EXCLUDE_FROM_ALL applications.cpp)
+    target_link_libraries(riparium_applications_bench PRIVATE riparium_ui_test_support)
     add_executable(riparium_workspace_bench EXCLUDE_FROM_ALL workspace.cpp)
     target_link_libraries(riparium_workspace_bench PRIVATE riparium_real_window)
     add_dependencies(riparium_workspace_bench ripariumctl)

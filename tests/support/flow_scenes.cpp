@@ -4,7 +4,7 @@
 #include "ui/applications/data_flow/flow_view.h"
 #include "ui/core/account/pipeline_monitor.h"
 #include "ui/core/bridge/clock.h"
-#include "ui/core/bridge/group_lags.h"
+#include "ui/core/bridge/group_states.h"
 
 #include <fmt/format.h>
 
@@ -32,7 +32,7 @@ void denyFlow(api::TopicTraffic& traffic) {
 
 /// Gives each group with members three past commits at 655 records/s. The others stand still.
 void addFlowCommits(ui::SessionBridge& bridge) {
-    api::CommitRates& rates = ui::GroupLags::of(bridge).commitRates() = {};
+    api::CommitRates& rates = ui::GroupStates::of(bridge).commitRates() = {};
     const qint64 now = ui::monotonicMs();
     for (const std::int64_t ago : {180, 120, 60, 0}) {
         auto groups = bridge.groups();

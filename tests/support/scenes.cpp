@@ -545,6 +545,8 @@ std::vector<Scene> pageScenes() {
         {"groups", [](Fixture& f) { busyCluster(f).go(u"groups"_s); }},
         {"groups-empty", [](Fixture& f) { empty(f).go(u"groups"_s); }},
         {"group", [](Fixture& f) { busyCluster(f).go(u"group"_s, {u"billing"_s}); }},
+        {"producer",
+         [](Fixture& f) { busyCluster(f).go(u"producer"_s, {u"client"_s, u"orders-producer"_s}); }},
         {"group-rebalances",
          [](Fixture& f) {
              ui::ClusterContext& cluster = busyCluster(f);

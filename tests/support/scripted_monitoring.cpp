@@ -1,4 +1,5 @@
 // ScriptedSession's responses about metrics, alarms, logs, clients, request capture and log segments.
+#include "api/commands/progress_commands.h"
 #include "kafka/capture/frames.h"
 #include "kafka/wire/codec.h"
 #include "kafka/wire/messages/produce.h"
@@ -116,6 +117,11 @@ std::vector<api::Client> unhealthy_clients(std::int64_t now_ms) {
 api::ResponseBody ScriptedSession::watch(const api::Command& command) {
     watched.push_back(command);
     if (command.is<api::DescribeTraffic>()) return api::TrafficResponse{traffic};
+    if (command.is<api::DescribeGroupProgress>()) {
+        return api::GroupProgressResponse{
+            {{"billing", api::GroupState::current, 105, false, 655, 655, 0},
+             {.id = "nightly-report", .state = api::GroupState::stopped, .never_catches_up = true}}};
+    }
     if (const auto* timeseries = command.get_if<api::ReadSeries>())
         return topics_.empty() ? api::SeriesResponse() : sine_wave_series(*timeseries, now_ms() / 1000);
 
@@ -193,6 +199,16 @@ api::ResponseBody ScriptedSession::watch(const api::Command& command) {
                                   0,
                                   390,
                                   {{no_acks_all, {}, 1}, {tiny_batches, {}, 332}}}}};
+    result.clients[1].producer = {.records = 9960,
+                                  .batches = 9960,
+                                  .bytes = 4'103'520,
+                                  .record_rate = 332,
+                                  .compression = {api::Compression::none},
+                                  .acks = 1,
+                                  .retries = 0,
+                                  .latency_p50_us = 290,
+                                  .latency_p99_us = 1400,
+                                  .partition_records = {{"orders", {5100, 990, 1010, 920, 980, 960}}}};
     if (topics_.contains("restricted"))
         std::ranges::copy(unhealthy_clients(now_ms()), std::back_inserter(result.clients));
     return result;

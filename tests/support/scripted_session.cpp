@@ -2,6 +2,7 @@
 
 #include "api/commands/layout_commands.h"
 #include "api/commands/monitoring_commands.h"
+#include "api/commands/progress_commands.h"
 #include "api/commands/schema_conversions.h"
 #include "api/commands/template_commands.h"
 #include "api/commands/topic_commands.h"
@@ -95,7 +96,8 @@ ScriptedSession::ScriptedSession(api::ClusterLayout layout, std::string data_dir
 
 api::RequestId ScriptedSession::submit(api::Command command) {
     const api::RequestId request_id = ++last_request_id_;
-    if (command.is_one_of(api::MonitoringCommands()) || command.is<api::DescribeTraffic>()) {
+    if (command.is_one_of(api::MonitoringCommands()) || command.is<api::DescribeTraffic>() ||
+        command.is<api::DescribeGroupProgress>()) {
         feed_.respond(request_id, watch(command));
         return request_id;
     }
@@ -205,6 +207,9 @@ void ScriptedSession::run(api::RequestId request_id, const api::Command& command
 /// The first topic has two consumer groups, one active and one stalled.
 api::GroupsResponse ScriptedSession::groups_of(const std::string& id) const {
     api::GroupsResponse response;
+    for (const api::Group& group : other_groups)
+        if (id.empty() || group.id == id) response.groups.push_back(group);
+
     const auto topic = topics_.find("orders");
     if (topic == topics_.end()) return response;
 
@@ -253,6 +258,11 @@ void ScriptedSession::expire_group_member() {
     event.members[0].cause = api::GroupCause::session_timeout;
     event.members[0].timeout_ms = 45'000;
     event.members[0].stays = false;
+
+    event.handovers = {{{{"orders", {4, 5}}}, -45'000, 3'140, "billing-service-91ab"},
+                       {{{"orders", {0, 1}}}, 900, 3'140, "billing-service-6c0f"},
+                       {{{"orders", {2}}}, 3'000, 3'140, "billing-service-6c0f"},
+                       {{{"orders", {3}}}, 3'000, 3'140, "billing-service-91ab"}};
 
     feed_.event(api::GroupCoordinatorLoaded{"billing", 2, 3}, now_ms() - 60'000);
     feed_.event(std::move(event), now_ms());
@@ -369,7 +379,7 @@ void ScriptedSession::tick() {
 
     for (api::Group& group : groups_of("").groups) {
         feed_.put(api::GroupRow{group.id, group.state, static_cast<std::int32_t>(group.members.size()),
-                                std::move(group.offsets)});
+                                std::move(group.offsets), std::move(group.members), group.type});
     }
 }
 

@@ -92,6 +92,8 @@ public:
     void publish_sql();
     ScriptedSql sql;
 
+    /// They are reported beside the groups of "orders", from the next tick().
+    std::vector<api::Group> other_groups;
     /// The response to DescribeTraffic.
     std::vector<api::TopicTraffic> traffic;
 

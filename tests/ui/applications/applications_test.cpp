@@ -91,7 +91,7 @@ private slots:
         ui::DataTable* table = rig::tableNamed(f.window(), u"Applications"_s);
         auto* inspector = f.window().findChild<ui::ApplicationInspector*>();
         QTRY_VERIFY(rig::columnText(*table, 0).startsWith(u"shop|billing|nightly-report"));
-        VERIFY_STARTS_WITH(rig::columnText(*table, 2), u"Denied|Lagging");
+        VERIFY_STARTS_WITH(rig::columnText(*table, 2), u"Denied|Falling behind");
         QVERIFY(!inspector->isVisible());
 
         QTest::mouseClick(table->viewport(), Qt::LeftButton, {},

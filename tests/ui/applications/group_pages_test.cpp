@@ -6,19 +6,22 @@
 #include "api/commands/metric_commands.h"
 #include "api/commands/wire_commands.h"
 #include "support/test_program.h"
+#include "ui/applications/groups/assignment_timeline.h"
 #include "ui/applications/groups/group_page.h"
 #include "ui/applications/groups/group_page_text.h"
-#include "ui/applications/groups/rebalance_diagram.h"
-#include "ui/applications/groups/rebalances_tab.h"
+#include "ui/applications/groups/rebalance_inspector.h"
 #include "ui/applications/groups/reset_group_dialog.h"
 #include "ui/applications/list/applications_page.h"
+#include "ui/applications/producers/producer_page.h"
 #include "ui/cluster/faults/what_if_dialog.h"
 #include "ui/core/bridge/clock.h"
+#include "ui/core/bridge/group_states.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/configuration/config_editor.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/empty_state.h"
+#include "ui/core/widgets/fact_list.h"
 #include "ui/core/widgets/time_chart.h"
 
 #include <QComboBox>
@@ -92,13 +95,13 @@ private slots:
         rig.drain();
 
         ui::Health::of(bridge);
-        QCOMPARE(ui::groupStateCell(bridge, emptyGroup()).text, u"Empty"_s);
+        QCOMPARE(ui::groupStatus(bridge, emptyGroup()).label, u"Empty"_s);
         QTRY_VERIFY(!rig.sent<api::FindRecordTimes>().empty());
 
         api::RecordTimesResponse response;
         response.times.push_back({{"orders", 0, 400}, ui::wallMs() - 600'000});
         rig.answer(rig.sent<api::FindRecordTimes>().back().first, response);
-        QCOMPARE(ui::groupStateCell(bridge, emptyGroup()).text, u"Empty, stopped"_s);
+        QCOMPARE(ui::groupStatus(bridge, emptyGroup()).label, u"Stopped"_s);
 
         const auto headline =
             ui::applicationsHeadline(bridge, ui::listApplications(bridge, {emptyGroup()}), {});
@@ -153,7 +156,7 @@ private slots:
 
         const auto* headline = page.findChild<ui::Headline*>();
         QCOMPARE(textAt(page, u"Applications"_s, 0, 0), u"billing"_s);
-        QCOMPARE(headline->sentence(), u"The slowest group is billing: 610 records behind."_s);
+        VERIFY_STARTS_WITH(headline->sentence(), u"The slowest group is billing.");
         VERIFY_EMPTY(rig.sent<api::DescribeClients>());
 
         page.hide();
@@ -211,7 +214,7 @@ private slots:
         GroupPagesFixture rig;
         ui::GroupPage page(*rig.cluster);
         page.show();
-        page.open({u"billing"_s});
+        page.open({u"billing"_s, u"partitions"_s});
         rig.respondWith({busyGroup()});
 
         QCOMPARE(textAt(page, u"Members"_s, 0, 0), u"consumer-1"_s);
@@ -233,7 +236,7 @@ private slots:
         GroupPagesFixture rig;
         ui::GroupPage page(*rig.cluster);
         page.show();
-        page.open({QString::fromStdString(emptyGroup().id)});
+        page.open({QString::fromStdString(emptyGroup().id), u"partitions"_s});
         rig.respondWith({emptyGroup()});
 
         for (ui::DataTable* table : page.findChildren<ui::DataTable*>())
@@ -244,20 +247,6 @@ private slots:
 
         const std::vector<api::GroupOffset> wanted{{"orders", 0, 100}};
         QCOMPARE(rig.sent<api::ResetGroup>().at(0).second.offsets, wanted);
-    }
-    void a_group_has_a_chart_of_its_own_lag() {
-        GroupPagesFixture rig;
-        ui::GroupPage page(*rig.cluster);
-        page.show();
-        page.open({u"billing"_s});
-        rig.respondWith({busyGroup()});
-
-        QTRY_VERIFY(!rig.sent<api::ReadSeries>().empty());
-        const auto [request, query] = rig.sent<api::ReadSeries>().back();
-        QCOMPARE(query.what.group, "billing");
-
-        rig.answer(request, api::SeriesResponse{.timeseries = {{{"SumOffsetLag", 0, "orders"}, {500, 600}}}});
-        QTRY_COMPARE(page.findChild<ui::TimeChart*>()->accessibleDescription(), u"orders 600"_s);
     }
     void offsets_are_reset_as_previewed() {
         GroupPagesFixture rig;
@@ -322,7 +311,7 @@ private slots:
         GroupPagesFixture rig;
         ui::GroupPage page(*rig.cluster);
         page.show();
-        page.open({u"billing"_s});
+        page.open({u"billing"_s, u"partitions"_s});
         rig.respondWith({emptyGroup()});
 
         const QString table = u"Partitions"_s;
@@ -337,51 +326,103 @@ private slots:
         QCOMPARE(textAt(page, table, 0, 5), ui::format::durationMs(3'600'000));
         QCOMPARE(textAt(page, table, 1, 5), QString(ui::format::none)); // Unknown.
     }
-    void a_rebalance_shows_its_trigger_and_the_assignments() {
+    void the_list_and_the_page_say_the_same_about_a_group_that_catches_up() {
         GroupPagesFixture rig;
+        rig.session->next.groups = {{"billing", "Stable", 1, busyGroup().offsets}};
+        rig.drain();
+        ui::GroupStates::of(rig.cluster->bridge()).poll();
+        const api::GroupProgress progress{
+            "billing", api::GroupState::catching_up,           213'000, true, 97, 0, 2196,
+            false,     api::GroupAdvice{.subject = "orders-0"}};
+        rig.answer(rig.sent<api::DescribeGroupProgress>().back().first,
+                   api::GroupProgressResponse{{progress}});
+
+        ui::ApplicationsPage list(*rig.cluster);
+        list.show();
+        rig.respondWith({busyGroup()});
+        const QString time = ui::format::durationMs(37 * 60'000), lag = ui::format::number(213'000);
+        QCOMPARE(textAt(list, u"Applications"_s, 0, 2), u"Catching up"_s);
+        QCOMPARE(textAt(list, u"Applications"_s, 0, 4), u"≈ "_s + lag);
+        QCOMPARE(textAt(list, u"Applications"_s, 0, 5), time);
+        QCOMPARE(list.findChild<ui::Headline*>()->word(), u"Catching up"_s);
+
         ui::GroupPage page(*rig.cluster);
         page.show();
-        page.open({u"billing"_s, u"rebalances"_s});
+        page.open({u"billing"_s});
+        rig.respondWith({busyGroup()});
+        QCOMPARE(page.findChild<ui::Headline*>()->sentence(),
+                 u"About %1 records behind. At this pace it is current in about %2."_s.arg(lag, time));
+        VERIFY_STARTS_WITH(page.findChild<ui::ElidedLabel*>(u"groupAdvice"_s)->text(), u"orders-0 has most");
+        QTRY_VERIFY(!rig.sent<api::ReadSeries>().empty());
+        QCOMPARE(rig.sent<api::ReadSeries>().back().second.what.group, "billing");
+    }
+    void a_rebalance_is_drawn_and_shows_its_cause_and_cost() {
+        GroupPagesFixture rig;
+        ui::GroupPage page(*rig.cluster);
+        page.resize(1200, 700);
+        page.show();
+        page.open({u"billing"_s});
         rig.respondWith({busyGroup()});
 
-        api::GroupRebalanced event;
-        event.group = "other";
-        rig.session->next.events.push_back({1'000, event});
-
-        event = {"billing", 2, 4, 5, "range", 3'100, {}};
-        api::RebalanceParticipant& joined = event.members.emplace_back();
-        joined.client_id = "consumer-2";
-        joined.cause = api::GroupCause::joined;
-        joined.after["orders"] = {1};
-
-        api::RebalanceParticipant& stays = event.members.emplace_back();
-        stays.client_id = "consumer-1";
-        stays.before["orders"] = {0, 1};
-        stays.after["orders"] = {0};
-
-        rig.session->next.events.push_back({2'000, event});
+        const qint64 endMs = ui::wallMs() - 20'000;
+        api::GroupRebalanced event{"billing", 2, 4, 5, "range", 4'000};
+        event.members = {{.member = "b",
+                          .client_id = "worker-2",
+                          .cause = api::GroupCause::joined,
+                          .after = {{"orders", {1}}}},
+                         {.member = "a",
+                          .client_id = "worker-1",
+                          .before = {{"orders", {0, 1}}},
+                          .after = {{"orders", {0}}}}};
+        event.handovers = {{{{"orders", {0}}}, 100, 4'000, "a"}, {{{"orders", {1}}}, 100, 4'000, "b"}};
+        rig.session->next.events = {{endMs, api::GroupRebalanced{"other"}}, {endMs, event}};
         rig.drain();
 
-        auto* table = page.findChild<ui::RebalancesTab*>()->findChild<ui::DataTable*>();
-        QCOMPARE(table->model()->rowCount(), 1);
-        QCOMPARE(table->model()->index(0, 1).data().toString(), u"consumer-2 joined"_s);
-        QCOMPARE(table->model()->index(0, 3).data().toString(), ui::format::durationMs(3'100));
+        auto* timeline = page.findChild<ui::AssignmentTimeline*>();
+        const auto readerAt = [&](qint64 timeMs) {
+            return timeline->toolTipAt(timeline->pointOf(1, timeMs));
+        };
+        VERIFY_STARTS_WITH(readerAt(endMs - 2'000), u"orders-1: no reader");
+        VERIFY_STARTS_WITH(readerAt(endMs + 5'000), u"orders-1: worker-2");
 
-        const auto* stage = page.findChild<ui::RebalanceDiagram*>();
-        QVERIFY(!stage->isVisible());
-        table->selectRow(0);
-        QVERIFY(stage->isVisible());
-        QCOMPARE(stage->accessibleName(), u"consumer-2 joined"_s);
-
-        // A new rebalance is listed first, and the selection stays.
-        event.members[0].cause = api::GroupCause::session_timeout;
-        event.members[0].timeout_ms = 45'000;
-        rig.session->next.events.push_back({3'000, event});
+        rig.answer(rig.sent<api::DescribeGroupProgress>().back().first,
+                   api::GroupProgressResponse{{{"billing"}}, {{endMs - 60'000, 7}, {endMs + 1'000, 212}}, 0});
+        QTest::mouseClick(timeline->viewport(), Qt::LeftButton, {}, timeline->pointOf(0, endMs));
+        const auto* inspector = page.findChild<ui::RebalanceInspector*>();
+        QVERIFY(inspector->isVisible());
+        QCOMPARE(inspector->findChild<QLabel*>(u"rebalanceCauses"_s)->text(), u"worker-2 joined"_s);
+        const ui::FactList::Facts facts{{u"Assignor"_s, u"range"_s},
+                                        {u"Paused"_s, u"2 partitions, "_s + ui::format::durationMs(3'900)},
+                                        {u"Moved"_s, u"orders-1"_s},
+                                        {u"Read again"_s, u"at most 212 records"_s}};
+        QCOMPARE(inspector->findChild<ui::FactList*>()->facts(), facts);
+        VERIFY_STARTS_WITH(inspector->findChild<QLabel*>(u"rebalanceNote"_s)->text(),
+                           u"1 partition paused without");
+    }
+    void a_share_group_shows_its_records_in_flight_instead_of_owners() {
+        GroupPagesFixture rig;
+        rig.session->next.groups = {{.id = "billing", .state = "Stable", .members = 1, .type = "share"}};
         rig.drain();
-        QCOMPARE(table->model()->rowCount(), 2);
-        VERIFY_CONTAINS(table->model()->index(0, 1).data().toString(), ui::format::durationMs(45'000));
+        ui::GroupPage page(*rig.cluster);
+        page.show();
+        page.open({u"billing"_s});
+        rig.respondWith({busyGroup()});
 
-        QCOMPARE(stage->accessibleName(), u"consumer-2 joined"_s);
+        QTRY_VERIFY(!rig.sent<api::ReadSeries>().empty());
+        QCOMPARE(rig.sent<api::ReadSeries>().front().second.what.metric, "ShareRecordsInFlight");
+        QVERIFY(!page.findChild<ui::AssignmentTimeline*>()->isVisible());
+    }
+    void the_stored_batches_of_a_topic_count_once_each() {
+        const api::Record gzip{.compression = api::Compression::gzip, .batch_count = 40, .batch_offset = 7};
+        api::Record other = gzip;
+        other.partition = 1;
+        other.batch_count = 10;
+
+        const api::ProducerStats stats = ui::producerStatsOf({gzip, gzip, other});
+        QCOMPARE(stats.batches, 2);
+        QCOMPARE(stats.records, 50);
+        QCOMPARE(stats.compression, std::vector{api::Compression::gzip});
+        QVERIFY(!stats.acks && !stats.retries && !stats.latency_p99_us);
     }
     void what_if_names_the_affected_groups() {
         GroupPagesFixture rig;

@@ -1,14 +1,15 @@
 #include "ui/applications/groups/group_page.h"
 
-#include "analysis/progress.h"
+#include "analysis/text/application_text.h"
 #include "ui/applications/groups/delete_offsets_dialog.h"
+#include "ui/applications/groups/group_overview.h"
 #include "ui/applications/groups/group_page_text.h"
 #include "ui/applications/groups/group_partitions_tab.h"
-#include "ui/applications/groups/rebalances_tab.h"
 #include "ui/applications/groups/reset_group_dialog.h"
 #include "ui/core/bridge/data_status.h"
+#include "ui/core/bridge/group_states.h"
 #include "ui/core/configuration/config_editor.h"
-#include "ui/core/models/count_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/menu_item.h"
@@ -29,12 +30,17 @@ GroupPage::GroupPage(ClusterContext& cluster, QWidget* parent)
                                                return api::DescribeGroups{name_.toStdString()};
                                            })) {
     QVBoxLayout* column = beginColumn(this);
-    column->addWidget(headline_ = new Headline(this));
+    auto* heading = new QHBoxLayout;
+    heading->setSpacing(16);
+    heading->addWidget(title_ = makeLabel({}, this, style::Text::title));
+    heading->addWidget(headline_ = new Headline(this), 1);
+    title_->setTextFormat(Qt::PlainText);
+    column->addLayout(heading);
     column->addLayout(buildControls());
 
     stack_ = new QStackedWidget(this);
+    stack_->addWidget(overview_ = new GroupOverview(cluster_, stack_));
     stack_->addWidget(partitionsTab_ = new GroupPartitionsTab(cluster_, stack_));
-    stack_->addWidget(rebalances_ = new RebalancesTab(cluster_, stack_));
     stack_->addWidget(configTab_ = new QStackedWidget(stack_));
     configTab_->setObjectName(u"groupConfiguration"_s);
 
@@ -46,7 +52,8 @@ GroupPage::GroupPage(ClusterContext& cluster, QWidget* parent)
 
     poller_->bind(&api::GroupsResponse::groups, groups_, [this] { refresh(); });
     connect(partitionsTab_, &GroupPartitionsTab::timeLagChanged, this, &GroupPage::showFacts);
-    connect(rebalances_, &RebalancesTab::eventReceived, poller_, &Poller::poll);
+    connect(&GroupStates::of(cluster_.bridge()), &GroupStates::changed, this, &GroupPage::showFacts);
+    connect(span_, &Choice::changed, this, [this] { overview_->setSpan(span_->number()); });
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &GroupPage::refresh);
 }
 
@@ -54,15 +61,16 @@ QLayout* GroupPage::buildControls() {
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
     viewSwitch_ = addSegments(*row,
-                              {{partitionsView, tr("Partitions")},
-                               {rebalancesView, tr("Rebalances")},
+                              {{overviewView, tr("Overview")},
+                               {partitionsView, tr("Partitions")},
                                {configurationView, tr("Configuration")}},
-                              partitionsView, this);
+                              overviewView, this);
     connect(viewSwitch_, &QButtonGroup::idClicked, this, &GroupPage::refresh);
-    if (cluster_.isExternal()) {
-        enableUnless(viewSwitch_->button(rebalancesView),
-                     tr("Kafka's APIs do not report the rebalance history."));
-    }
+    advice_ = makeSummary(this);
+    advice_->setObjectName(u"groupAdvice"_s);
+    span_ = new Choice(
+        tr("Time range"),
+        {{tr("Last 5 minutes"), 300}, {tr("Last 30 minutes"), 1800}, {tr("Last 6 hours"), 21'600}}, this);
 
     resetButton_ = makeButton(tr("Reset offsets…"), "resetGroup", this, [this] { reset(); });
     deleteOffsetsItem_ =
@@ -71,21 +79,22 @@ QLayout* GroupPage::buildControls() {
     auto* more = new MenuButton(tr("More"), "groupMenu", this,
                                 [this](QMenu& menu) { menu.addActions({deleteOffsetsItem_, deleteItem_}); });
 
-    row->addLayout(lineOf({}, {resetButton_, more}), 1);
+    row->addLayout(lineOf({advice_}, {span_, resetButton_, more}), 1);
     return row;
 }
 
 void GroupPage::open(const QStringList& path) {
     if (path.isEmpty()) return;
     const bool isOther = std::exchange(name_, path.front()) != path.front();
-    rebalances_->setGroup(name_);
+    overview_->setGroup(name_.toStdString());
     if (isOther) poller_->restart();
 
-    if (isOther) viewSwitch_->button(partitionsView)->setChecked(true);
-    if (path.value(1) == "configuration"_L1) viewSwitch_->button(configurationView)->setChecked(true);
-    if (path.value(1) == "rebalances"_L1 && !cluster_.isExternal())
-        viewSwitch_->button(rebalancesView)->setChecked(true);
+    const QString view = path.value(1);
+    if (isOther || view == "rebalances"_L1) viewSwitch_->button(overviewView)->setChecked(true);
+    if (view == "partitions"_L1) viewSwitch_->button(partitionsView)->setChecked(true);
+    if (view == "configuration"_L1) viewSwitch_->button(configurationView)->setChecked(true);
     refresh();
+    if (view == "rebalances"_L1) overview_->chooseLatestRebalance();
 }
 
 const api::Group* GroupPage::group() const {
@@ -100,8 +109,9 @@ void GroupPage::refresh() {
 
     // The rebalance history remains available after the group is deleted.
     const int view = viewSwitch_->checkedId();
-    const bool hasContent = it || (view == rebalancesView && rebalances_->count() > 0);
+    const bool hasContent = it || (view == overviewView && overview_->hasRebalances());
     stack_->setCurrentWidget(hasContent ? stack_->widget(view) : emptyState_);
+    span_->setVisible(view == overviewView);
     showConfigEditor();
 
     if (it)
@@ -113,27 +123,16 @@ void GroupPage::refresh() {
 
 void GroupPage::showFacts() {
     const api::Group* it = group();
-    const QString title =
-        fontMetrics().elidedText(name_, Qt::ElideMiddle, 36 * fontMetrics().averageCharWidth());
-    headline_->setToolTip(Qt::convertFromPlainText(name_));
-    if (!it) return headline_->set(title, style::Tone::normal, {});
+    const QFontMetrics metrics = title_->fontMetrics();
+    title_->setText(metrics.elidedText(name_, Qt::ElideMiddle, 30 * metrics.averageCharWidth()));
+    title_->setToolTip(Qt::convertFromPlainText(name_));
 
-    const LineCell state = groupStateCell(cluster_.bridge(), *it);
-    const api::LagSum lag = api::lag_of(cluster_.bridge().rows(), *it);
-    QString behind = totalLagText(lag);
-    if (const auto ms = partitionsTab_->behindMs(); ms && lag.records() > 0) {
-        const QString time = format::durationMs(*ms < 1000 ? *ms : *ms / 1000 * 1000);
-        behind = tr("%1, %2").arg(behind, sumText(time, partitionsTab_->isTimeLagPartial()));
-    }
+    const api::GroupProgress progress = GroupStates::of(cluster_.bridge()).find(name_.toStdString());
+    advice_->setText(it && progress.advice ? translated(api::advice_text(*progress.advice)) : QString());
+    if (!it) return headline_->set({}, style::Tone::normal, {});
 
-    QStringList summaryParts{state.text, memberCount(it->members.size()), behind};
-    if (const auto unknown = groupOffsetsOf(cluster_, *it).size() - it->offsets.size(); unknown > 0)
-        summaryParts << tr("partitions without a commit, not counted: %1").arg(unknown);
-    if (!it->assignor.empty()) summaryParts << tr("assignor %1").arg(qt(it->assignor));
-
-    const bool hasStalled = state.pill == &style::colors().warning;
-    headline_->set(title, hasStalled ? style::Tone::warning : style::Tone::normal,
-                   summaryParts.join(u" · "_s));
+    const ApplicationStatus status = groupStatus(cluster_.bridge(), *it, partitionsTab_->nextRecordAgeMs());
+    headline_->set(status.label, status.tone, status.cause);
 }
 
 void GroupPage::refreshActions(const api::Group* group) {

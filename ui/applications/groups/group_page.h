@@ -12,18 +12,19 @@ class QStackedWidget;
 namespace ui {
 
 class GroupPartitionsTab;
-class RebalancesTab;
+class GroupOverview;
 
 class GroupPage : public Page {
     Q_OBJECT
 public:
     explicit GroupPage(ClusterContext& cluster, QWidget* parent = nullptr);
 
-    /// The path is {name}, {name, "rebalances"} or {name, "configuration"}.
+    /// The path is the name, and then perhaps "partitions", "configuration", or "rebalances" for the latest
+    /// one.
     void open(const QStringList& path) override;
 
 private:
-    enum View { partitionsView, rebalancesView, configurationView };
+    enum View { overviewView, partitionsView, configurationView };
 
     QLayout* buildControls();
     void refresh();
@@ -42,14 +43,17 @@ private:
     PollerOf<api::DescribeGroups>* poller_;
     std::vector<api::Group> groups_;
     QString name_;
+    QLabel* title_ = nullptr;
     Headline* headline_ = nullptr;
+    ElidedLabel* advice_ = nullptr;
+    Choice* span_ = nullptr;
     QButtonGroup* viewSwitch_ = nullptr;
     QPushButton* resetButton_ = nullptr;
     QAction* deleteOffsetsItem_ = nullptr;
     QAction* deleteItem_ = nullptr;
     QStackedWidget* stack_ = nullptr;
     GroupPartitionsTab* partitionsTab_ = nullptr;
-    RebalancesTab* rebalances_ = nullptr;
+    GroupOverview* overview_ = nullptr;
     QStackedWidget* configTab_ = nullptr;
     std::map<QString, QWidget*> configEditors_; ///< By group. Kept to preserve unsaved edits.
     EmptyState* emptyState_ = nullptr;

@@ -2,6 +2,7 @@
 
 #include "analysis/text/application_text.h"
 #include "ui/core/bridge/data_status.h"
+#include "ui/core/bridge/group_states.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/count_text.h"
 #include "ui/core/models/translated.h"
@@ -45,18 +46,52 @@ QString groupStateHelp(const std::string& state) {
     return {};
 }
 
+ApplicationStatus statusOfProgress(const api::GroupProgress& progress,
+                                   std::optional<qint64> nextRecordAgeMs) {
+    using enum api::GroupState;
+    const api::Description text = api::group_progress_text(progress, nextRecordAgeMs);
+    ApplicationStatus status{.label = translated(text.title), .cause = translated(text.detail)};
+
+    if (progress.state == falling_behind || progress.state == stalled)
+        status.level = ApplicationStatus::Level::degraded;
+    if (progress.state == stopped && !progress.never_catches_up)
+        status.level = ApplicationStatus::Level::inactive;
+    if (progress.state == current) status.tone = style::Tone::ok;
+    if (progress.state == catching_up || status.isProblem()) status.tone = style::Tone::warning;
+    return status;
+}
+
+ApplicationStatus statusOfStall(api::StalledGroup::State state) {
+    const api::Description text = api::group_state_text(state);
+    const QString title = translated(text.title);
+    ApplicationStatus status{ApplicationStatus::Level::degraded, title.left(1).toUpper() + title.mid(1),
+                             translated(text.detail)};
+
+    if (state == api::StalledGroup::State::abandoned) status.level = ApplicationStatus::Level::inactive;
+    if (state == api::StalledGroup::State::unknown) status.level = ApplicationStatus::Level::unknown;
+    status.tone = status.isProblem() ? style::Tone::warning : style::Tone::muted;
+    return status;
+}
+
 } // namespace
 
-LineCell groupStateCell(const SessionBridge& bridge, const api::Group& group) {
-    const QString state = groupStateText(group.state);
-    const Health* health = Health::find(bridge);
-    const api::StalledGroup* stalled = health ? health->stalledGroup(group.id) : nullptr;
-    if (!stalled) return {state, {}, groupStateHelp(group.state)};
+ApplicationStatus groupStatus(SessionBridge& bridge, const api::Group& group,
+                              std::optional<qint64> nextRecordAgeMs) {
+    using Level = ApplicationStatus::Level;
+    const api::StalledGroup* stall = Health::of(bridge).stalledGroup(group.id);
+    if (stall && stall->state != api::StalledGroup::State::stalled) return statusOfStall(stall->state);
 
-    const api::Description text = api::group_state_text(stalled->state);
-    const bool isNotice = stalled->state == api::StalledGroup::State::abandoned;
-    return pillCell(state + QLatin1StringView(", ") + translated(text.title),
-                    isNotice ? style::colors().neutral : style::colors().warning, translated(text.detail));
+    const QString state = groupStateText(group.state);
+    if (group.details_unknown)
+        return {Level::unknown, state, GroupPageText::tr("Its members and offsets have not been read.")};
+
+    const api::GroupProgress progress = GroupStates::of(bridge).find(group.id);
+    if (progress.state != api::GroupState::unknown) return statusOfProgress(progress, nextRecordAgeMs);
+
+    // Kafka's state is all that is known of a group without commits, such as a share group.
+    const api::LagSum lag = api::lag_of(bridge.rows(), group);
+    if (lag.is_partial()) return {Level::unknown, state, totalLagCell(lag, {}).toolTip};
+    return {Level::normal, state, groupStateHelp(group.state)};
 }
 
 QString groupEditDisabledReason(const ClusterContext& cluster, const api::Group& group) {

@@ -2,6 +2,7 @@
 // Shared helpers for a consumer group's state text and offsets. UI thread.
 
 #include "analysis/progress.h"
+#include "ui/applications/list/application_list.h"
 #include "ui/core/models/lines_model.h"
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/style/colors.h"
@@ -10,9 +11,9 @@
 
 namespace ui {
 
-/// The state with an explanation, such as "Rebalancing" for Kafka's PreparingRebalance. It is a pill if the
-/// group has stalled, because Kafka calls a group stable even if its members consume nothing.
-LineCell groupStateCell(const SessionBridge& bridge, const api::Group& group);
+/// Whether the group keeps up, in the words that every page uses. `nextRecordAgeMs` is added to the cause.
+ApplicationStatus groupStatus(SessionBridge& bridge, const api::Group& group,
+                              std::optional<qint64> nextRecordAgeMs = {});
 
 /// Why the group cannot be reset or deleted. Empty if it can.
 QString groupEditDisabledReason(const ClusterContext& cluster, const api::Group& group);

@@ -23,7 +23,7 @@ void addGroupPanes(PaneRegistry& registry) {
     registry.add(PaneInfo{.id = u"group"_s,
                           .title = GroupPanes::tr("Group"),
                           .help = "groups.md#check-consumer-lag",
-                          .tabHelp = {{"ui::RebalancesTab", "groups.md#find-out-why-a-group-rebalanced"},
+                          .tabHelp = {{"ui::AssignmentTimeline", "groups.md#find-out-why-a-group-rebalanced"},
                                       {"groupConfiguration", "groups.md#configure-a-group"}},
                           .area = PaneArea::child_page,
                           .parent = u"groups"_s,
@@ -42,11 +42,9 @@ void addGroupPanes(PaneRegistry& registry) {
                                 GroupPanes::tr("Group configuration"), u"group configs, KIP-848"_s,
                                 {u"configuration"_s}));
 
-    ActionInfo rebalances =
+    registry.add(
         resourceAction(ResourceType::group, u"group.rebalances"_s, GroupPanes::tr("Rebalance history"),
-                       u"consumer group rebalance, generation, revoked, assigned"_s, {u"rebalances"_s});
-    rebalances.offeredFor = OfferedFor::local;
-    registry.add(std::move(rebalances));
+                       u"consumer group rebalance, generation, revoked, assigned"_s, {u"rebalances"_s}));
 
     registry.add(resourceAction(ResourceType::group, u"group.delete"_s,
                                 GroupPanes::tr("Delete consumer group…"), {}, {}, u"deleteGroup"_s));

@@ -4,7 +4,6 @@
 #include "analysis/progress.h"
 #include "ui/applications/groups/group_page_text.h"
 #include "ui/core/bridge/clock.h"
-#include "ui/core/charts/chart_set.h"
 #include "ui/core/models/group_text.h"
 
 #include <algorithm>
@@ -45,7 +44,7 @@ GroupPartitionsTab::GroupPartitionsTab(ClusterContext& cluster, QWidget* parent)
                                  {GroupPartitionColumn::committed, tr("Committed"), true},
                                  {GroupPartitionColumn::end, tr("End"), true},
                                  {GroupPartitionColumn::lag, tr("Lag"), true},
-                                 {GroupPartitionColumn::timeLag, tr("Time lag"), true},
+                                 {GroupPartitionColumn::timeLag, tr("Next record's age"), true},
                                  {GroupPartitionColumn::member, tr("Member")}},
                                 this);
     members_->showTitle();
@@ -56,41 +55,27 @@ GroupPartitionsTab::GroupPartitionsTab(ClusterContext& cluster, QWidget* parent)
     partitions_->table().setTextElideMode(Qt::ElideMiddle);
     connect(&partitions_->table(), &DataTable::rowActivated, this, &GroupPartitionsTab::openPartition);
 
-    auto* chartHolder = new QWidget(this);
-    chartSlot_ = new QVBoxLayout(chartHolder);
-    chartSlot_->setContentsMargins({});
-    charts_ = new ChartSet(cluster_, *this, std::chrono::seconds(2));
-    connect(charts_, &ChartSet::spanChosen, this, &GroupPartitionsTab::openDashboard);
-
-    QSplitter* top = makeSplitter(Qt::Horizontal, chartHolder, 1, members_, 1);
-    beginColumn(this)->addWidget(makeSplitter(Qt::Vertical, top, 2, partitions_, 3));
-}
-
-void GroupPartitionsTab::showLagChart(const std::string& group) {
-    charts_->clear();
-
-    const api::Selection lag{.metric = "SumOffsetLag", .by = api::Dimension::topic, .group = group};
-    TimeChart* chart = charts_->add({tr("Lag by topic").toStdString(), lag}, chartSlot_->parentWidget());
-    chartSlot_->addWidget(chart);
-    setContextMenu(chart, [this](QMenu& menu) {
-        menu.addAction(tr("Show in Dashboards"), this, [this] { openDashboard(); });
-    });
-}
-
-void GroupPartitionsTab::openDashboard() {
-    cluster_.go(u"dashboards"_s, {u"group"_s, qt(group_.id)});
+    beginColumn(this)->addWidget(makeSplitter(Qt::Vertical, members_, 1, partitions_, 2));
 }
 
 void GroupPartitionsTab::setGroup(const api::Group& group) {
     if (group.id != group_.id) {
         nextRecords_.clear();
         partitions_->table().clearSelection();
-        showLagChart(group.id);
     }
     group_ = group;
-    showMembers(group);
-    showPartitions();
+    showTables();
     requestRecordTimes();
+}
+
+void GroupPartitionsTab::showEvent(QShowEvent*) {
+    showTables();
+}
+
+void GroupPartitionsTab::showTables() {
+    if (!isVisible()) return;
+    showMembers(group_);
+    showPartitions();
 }
 
 void GroupPartitionsTab::showMembers(const api::Group& group) {
@@ -142,8 +127,11 @@ void GroupPartitionsTab::showPartitions() {
         places[{entry.topic, entry.partition}] = {entry.offset, api::lag_of(cluster_.bridge().rows(), entry),
                                                   entry.state == api::CommitState::truncated};
     }
-    for (const api::GroupMember& member : group_.members)
+    std::map<const api::GroupMember*, QString> names;
+    for (const api::GroupMember& member : group_.members) {
+        names[&member] = nameOf(group_, member);
         for (const auto& entry : member.partitions) places[{entry.topic, entry.partition}].member = &member;
+    }
     std::vector<Line> lines;
     for (const auto& [key, place] : places) {
         const auto row = cluster_.bridge().partitions().find(key);
@@ -165,9 +153,8 @@ void GroupPartitionsTab::showPartitions() {
         line[GroupPartitionColumn::end] = idCell(end);
         line[GroupPartitionColumn::lag] = countCell(lag, whyUnknown);
         line[GroupPartitionColumn::timeLag] = timeLagCell(key, lag);
-        line[GroupPartitionColumn::member] = {place.member ? nameOf(group_, *place.member) : QString(),
-                                              {},
-                                              place.member ? qt(place.member->id) : QString()};
+        line[GroupPartitionColumn::member] = {
+            names[place.member], {}, place.member ? qt(place.member->id) : QString()};
         lines.push_back(std::move(line));
     }
     partitions_->set(std::move(lines));
@@ -219,33 +206,21 @@ void GroupPartitionsTab::requestRecordTimes() {
                     nextRecords_[{entry.place.topic, entry.place.partition}].timeMs = entry.timestamp_ms;
             }
 
-            showPartitions();
+            showTables();
             emit timeLagChanged();
         });
 }
 
-std::optional<qint64> GroupPartitionsTab::behindMs() const {
+std::optional<qint64> GroupPartitionsTab::nextRecordAgeMs() const {
     std::optional<qint64> oldest;
     for (const api::GroupOffset& place : group_.offsets) {
-        const auto next = nextRecords_.find({place.topic, place.partition});
-        if (next == nextRecords_.end() || !next->second.timeMs ||
-            api::lag_of(cluster_.bridge().rows(), place).value_or(0) == 0)
-            continue;
+        if (api::lag_of(cluster_.bridge().rows(), place) == 0) continue;
 
+        const auto next = nextRecords_.find({place.topic, place.partition});
+        if (next == nextRecords_.end() || !next->second.timeMs) return std::nullopt;
         oldest = std::min(oldest.value_or(*next->second.timeMs), *next->second.timeMs);
     }
-
-    if (!oldest) return std::nullopt;
-    return std::max<qint64>(0, wallMs() - *oldest);
-}
-
-bool GroupPartitionsTab::isTimeLagPartial() const {
-    const api::RowStore& rows = cluster_.bridge().rows();
-    const auto lacksTime = [&](const api::GroupOffset& place) {
-        const auto next = nextRecords_.find({place.topic, place.partition});
-        return api::lag_of(rows, place) > 0 && (next == nextRecords_.end() || !next->second.timeMs);
-    };
-    return api::lag_of(rows, group_).is_partial() || std::ranges::any_of(group_.offsets, lacksTime);
+    return oldest.transform([](qint64 timeMs) { return std::max<qint64>(0, wallMs() - timeMs); });
 }
 
 void GroupPartitionsTab::openPartition(const QModelIndex& at) {

@@ -6,23 +6,23 @@
 
 namespace ui {
 
-class ChartSet;
-
 class GroupPartitionsTab : public QWidget {
     Q_OBJECT
 public:
     explicit GroupPartitionsTab(ClusterContext& cluster, QWidget* parent = nullptr);
 
     void setGroup(const api::Group& group);
-    /// The largest time lag of any partition. Nullopt if there is no lag or it is unknown.
-    std::optional<qint64> behindMs() const;
-    /// Whether behindMs() is a lower bound, because the time lag of a partition is unknown.
-    bool isTimeLagPartial() const;
+    /// The age of the oldest record that is next in a partition. Nullopt if there is none, or if one is
+    /// unknown.
+    std::optional<qint64> nextRecordAgeMs() const;
     std::vector<api::PartitionKey> selectedPartitions() const;
 
 signals:
-    /// behindMs() may have changed.
+    /// nextRecordAgeMs() may have changed.
     void timeLagChanged();
+
+protected:
+    void showEvent(QShowEvent* event) override;
 
 private:
     /// The timestamp of the next record to consume in a partition.
@@ -31,8 +31,7 @@ private:
         std::optional<qint64> timeMs; ///< Nullopt if the lookup failed.
     };
 
-    void showLagChart(const std::string& group);
-    void openDashboard();
+    void showTables();
     void showMembers(const api::Group& group);
     void showPartitions();
     LineCell timeLagCell(const api::PartitionKey& key, std::optional<qint64> lag) const;
@@ -40,8 +39,6 @@ private:
     void openPartition(const QModelIndex& at);
 
     ClusterContext& cluster_;
-    ChartSet* charts_ = nullptr;
-    QLayout* chartSlot_ = nullptr;
     api::Group group_;
     std::map<api::PartitionKey, NextRecord> nextRecords_;
     bool requestInFlight_ = false;

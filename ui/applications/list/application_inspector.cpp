@@ -2,11 +2,11 @@
 
 #include "analysis/text/application_text.h"
 #include "ui/applications/groups/group_page_text.h"
-#include "ui/applications/list/trend_delegate.h"
 #include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/data_flow/flow_stages.h"
 #include "ui/core/models/event_text.h"
+#include "ui/core/models/partition_text.h"
 #include "ui/core/models/translated.h"
 #include "ui/core/panes/extension_points.h"
 #include "ui/core/style/format.h"
@@ -18,51 +18,6 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-QString findingAdviceText(const api::ClientFinding& it) {
-    using enum api::ClientFinding::Kind;
-    const QString amount = format::number(it.amount), subject = qt(it.subject);
-
-    switch (it.kind) {
-    case no_acks_all:
-        return ApplicationInspector::tr(
-                   "Produces with acks=%1, so records are lost if the leader fails. Set acks=all.")
-            .arg(amount);
-
-    case one_bootstrap_address:
-        return ApplicationInspector::tr(
-                   "Bootstrapped %1 time(s) in a row from broker %2. If that is its only bootstrap server, "
-                   "it cannot start while that broker is down. List one in each AZ.",
-                   nullptr, format::plural(it.amount))
-            .arg(amount, subject);
-
-    case old_protocol:
-        return ApplicationInspector::tr(
-                   "Uses %1 version %2, which predates Kafka 2.1. Update the client library.")
-            .arg(subject, amount);
-
-    case tiny_batches:
-        return ApplicationInspector::
-            tr("Sends many batches of only %1. Raise linger.ms for fewer requests and better compression.")
-                .arg(format::bytes(it.amount));
-
-    case rebalance_storm:
-        return ApplicationInspector::tr(
-                   "Group %1 rebalanced %2 time(s) in a minute. See its rebalances for the "
-                   "cause, and check max.poll.interval.ms and group.instance.id.",
-                   nullptr, format::plural(it.amount))
-            .arg(subject, amount);
-
-    case auto_commit_with_lag:
-        break;
-    }
-
-    return ApplicationInspector::tr(
-               "Commits every 5 s while group %1 lags by %2 record(s). With enable.auto.commit, "
-               "a crash can duplicate or skip records. Commit offsets after processing.",
-               nullptr, format::plural(it.amount))
-        .arg(subject, amount);
-}
 
 /// Where the group has stalled, or else where its lag is largest.
 QString slowestPartitionText(SessionBridge& bridge, const api::Group& group) {
@@ -76,21 +31,25 @@ QString slowestPartitionText(SessionBridge& bridge, const api::Group& group) {
         if (lag <= largest || (stalled && std::ranges::count(stalled->partitions, key) == 0)) continue;
 
         largest = lag;
-        text = joinFacts({qt(place.topic) + u'-' + format::id(place.partition), lagFact(lag)});
+        text = joinFacts({partitionName(key), lagFact(lag)});
     }
     return text;
 }
 
 FactList::Facts factsOfGroup(SessionBridge& bridge, const Application& application) {
     const api::Group& group = *application.group;
+    const api::GroupProgress& progress = application.progress;
+    const auto rateText = [](std::optional<double> rate) {
+        return rate ? format::recordRate(*rate) : QString();
+    };
     const QString lag = application.lag.records() ? totalLagText(application.lag) : QString(format::none);
-    return {{ApplicationInspector::tr("Lag"), lag},
-            {ApplicationInspector::tr("Trend"), trendText(GroupLags::of(bridge).find(group.id))},
+    return {{ApplicationInspector::tr("Lag"), progress.is_lag_estimate ? QString() : lag},
+            {ApplicationInspector::tr("Read"), rateText(progress.read_rate)},
+            {ApplicationInspector::tr("Written"), rateText(progress.write_rate)},
             {ApplicationInspector::tr("Slowest in"), slowestPartitionText(bridge, group)},
             {ApplicationInspector::tr("Members"),
              group.details_unknown ? QString() : format::number(std::ssize(group.members))},
-            {ApplicationInspector::tr("Type"), qt(group.type)},
-            {ApplicationInspector::tr("Protocol"), qt(group.protocol)}};
+            {ApplicationInspector::tr("Type"), qt(group.type)}};
 }
 
 FactList::Facts factsOfClient(const api::Client& client, const api::Reach& reach) {
@@ -214,7 +173,9 @@ void ApplicationInspector::set(const Application* application, const QStringList
     if (node && node->kind != FlowKind::client) destination_ = {cluster_.key(), node->page, node->path};
     if (isGroup) destination_ = {cluster_.key(), u"group"_s, {qt(application->group->id)}};
 
-    open_->setText(isGroup ? tr("Open group") : tr("Open"));
+    const bool isProducer = !isGroup && client_ && client_->producer;
+    if (isProducer) destination_ = {cluster_.key(), u"producer"_s, applicationPath(client_->name)};
+    open_->setText(isGroup ? tr("Open group") : isProducer ? tr("Open producer") : tr("Open"));
     open_->setVisible(!destination_.page.isEmpty());
 
     focus_->setVisible(node != nullptr);
@@ -248,8 +209,12 @@ void ApplicationInspector::showClient(const Application* application, const QStr
         const ApplicationStatus status = clientStatus(*client_);
         if (status.isProblem() && status.cause != application->status.cause)
             advice << u"%1: %2 %3"_s.arg(status.label, status.cause, status.remedy);
-        for (const api::ClientFinding& finding : client_->findings) advice << findingAdviceText(finding);
     }
+
+    if (application && application->progress.advice)
+        advice << translated(api::advice_text(*application->progress.advice));
+    else if (client_ && !client_->findings.empty())
+        advice << translated(api::advice_text(client_->findings.front()));
 
     clients_->setItems(items);
     if (client_) clients_->choose(applicationPath(client_->name));

@@ -2,9 +2,9 @@
 
 #include "analysis/text/application_text.h"
 #include "ui/applications/groups/group_page_text.h"
+#include "ui/core/bridge/group_states.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
-#include "ui/core/data_flow/rising_lag.h"
 #include "ui/core/models/application_text.h"
 #include "ui/core/models/translated.h"
 #include "ui/core/style/format.h"
@@ -34,44 +34,6 @@ ApplicationStatus statusOfHealth(const api::ClientHealth& health) {
             text.remedy};
 }
 
-ApplicationStatus statusOfStall(api::StalledGroup::State state) {
-    const api::Description text = api::group_state_text(state);
-    const QString title = translated(text.title);
-
-    ApplicationStatus status{ApplicationLevel::degraded, title.left(1).toUpper() + title.mid(1),
-                             translated(text.detail)};
-    if (state == api::StalledGroup::State::abandoned) status.level = ApplicationLevel::inactive;
-    if (state == api::StalledGroup::State::unknown) status.level = ApplicationLevel::unknown;
-    return status;
-}
-
-bool hasRunningConsumer(const Application& application) {
-    const auto isConnected = [](const api::Client& client) { return client.connections > 0; };
-    return !application.group->members.empty() || std::ranges::any_of(application.clients, isConnected);
-}
-
-bool lagsWithoutConsumer(const Application& application) {
-    return application.lag.records() > 0 && !hasRunningConsumer(application);
-}
-
-/// Explains the lag of a group that has no problem.
-QString lagExplanation(SessionBridge& bridge, const Application& application) {
-    if (lagsWithoutConsumer(application))
-        return ApplicationList::tr("The group has no members to read its records.");
-
-    switch (lagProgress(GroupLags::of(bridge).find(application.group->id))) {
-    case LagProgress::keepingUp:
-        return ApplicationList::tr("It keeps up: its commits bring the lag back down.");
-    case LagProgress::rising:
-        return ApplicationList::tr("Records arrive faster than the group commits them.");
-    case LagProgress::notFalling:
-        return ApplicationList::tr("Its lag has not fallen in the last 30 seconds.");
-    case LagProgress::unknown:
-        break;
-    }
-    return ApplicationList::tr("Measuring whether it keeps up, which takes 30 seconds.");
-}
-
 /// A failing client comes first, because it is the reason for a stall.
 ApplicationStatus statusOfGroup(SessionBridge& bridge, const Application& application) {
     const api::Group& group = *application.group;
@@ -81,33 +43,8 @@ ApplicationStatus statusOfGroup(SessionBridge& bridge, const Application& applic
     ApplicationStatus ofClient =
         worst == application.clients.end() ? ApplicationStatus() : clientStatus(*worst);
 
-    if (const api::StalledGroup* stalled = Health::of(bridge).stalledGroup(group.id)) {
-        ApplicationStatus ofStall = statusOfStall(stalled->state);
-        if (!ofClient.isProblem() || ofStall.level <= ofClient.level) return ofStall;
-    }
-    if (ofClient.isProblem()) return ofClient;
-
-    const auto row = bridge.groups().find({group.id});
-    const std::optional<std::int64_t> lag = application.lag.records();
-    if (lag && row != bridge.groups().end() && isFallingBehind(bridge, row->second)) {
-        ApplicationStatus status =
-            statusOfHealth({api::ClientState::degraded, api::ClientCause::lag_growing, *lag, {}, group.id});
-        if (!hasRunningConsumer(application))
-            status.remedy = statusOfStall(api::StalledGroup::State::stopped).cause;
-        return status;
-    }
-
-    const LineCell state = groupStateCell(bridge, group);
-    if (group.details_unknown) {
-        return {ApplicationLevel::unknown, state.text,
-                ApplicationList::tr("Its members and offsets have not been read.")};
-    }
-    if (application.lag.is_partial())
-        return {ApplicationLevel::unknown, state.text, totalLagCell(application.lag, {}).toolTip};
-
-    const bool isSettled = group.state == "Stable" || group.state == "Empty";
-    return {ApplicationLevel::normal, state.text,
-            lag && isSettled ? lagExplanation(bridge, application) : state.toolTip};
+    ApplicationStatus ofGroup = groupStatus(bridge, group);
+    return ofClient.isProblem() && ofClient.level < ofGroup.level ? ofClient : ofGroup;
 }
 
 Application applicationOfGroup(const api::RowStore& rows, api::Group group) {
@@ -127,7 +64,7 @@ Application applicationOfGroup(const api::RowStore& rows, api::Group group) {
 Application applicationOfClient(const api::Client& client) {
     QString kind = ApplicationList::tr("Client");
     if (client.bytes_out_rate > 0) kind = ApplicationList::tr("Consumer");
-    if (client.bytes_in_rate > 0) kind = ApplicationList::tr("Producer");
+    if (client.producer) kind = ApplicationList::tr("Producer");
 
     return {.key = {.client = client.name},
             .name = translated(api::client_title(client.name)),
@@ -150,28 +87,18 @@ QString titleInSentence(const Application& application) {
 }
 
 /// For a list in which no rule has found anything. `slowest` has the largest lag.
-ApplicationsHeadline quietApplicationsHeadline(SessionBridge& bridge, const Application& slowest) {
+ApplicationsHeadline quietApplicationsHeadline(const Application& slowest) {
     if (slowest.status.level == ApplicationLevel::inactive) {
         return {ApplicationList::tr("Idle"), style::Tone::muted,
                 ApplicationList::tr("No application is running.")};
     }
-    if (!slowest.lag.records()) {
+    if (!slowest.recordsBehind()) {
         return {ApplicationList::tr("No errors"), style::Tone::normal,
                 ApplicationList::tr("No active group has committed offsets, so there is no lag to show.")};
     }
 
-    const QString sentence = ApplicationList::tr("The slowest group is %1: %2.")
-                                 .arg(titleInSentence(slowest), totalLagText(slowest.lag));
-
-    // A stall takes a minute to show. Until then, such a group is not a problem, but does not keep up either.
-    const LagProgress progress = lagProgress(GroupLags::of(bridge).find(slowest.group->id));
-    if (lagsWithoutConsumer(slowest) || progress == LagProgress::rising ||
-        progress == LagProgress::notFalling)
-        return {ApplicationList::tr("Behind"), style::Tone::normal, sentence};
-
-    if (progress == LagProgress::unknown)
-        return {ApplicationList::tr("No errors"), style::Tone::normal, sentence};
-    return {ApplicationList::tr("Keeping up"), style::Tone::ok, sentence};
+    const QString sentence = ApplicationList::tr("The slowest group is %1.").arg(titleInSentence(slowest));
+    return {slowest.status.label, slowest.status.tone, sentence + u' ' + slowest.status.cause};
 }
 
 } // namespace
@@ -222,8 +149,11 @@ Applications listApplications(SessionBridge& bridge, const std::vector<api::Grou
             addClientToApplications(all, client);
     }
 
-    for (auto& [key, application] : all)
-        if (application.group) application.status = statusOfGroup(bridge, application);
+    for (auto& [key, application] : all) {
+        if (!application.group) continue;
+        application.progress = GroupStates::of(bridge).find(application.group->id);
+        application.status = statusOfGroup(bridge, application);
+    }
     return all;
 }
 
@@ -260,7 +190,7 @@ const Application* findApplication(const Applications& all, const QStringList& p
     return worst;
 }
 
-ApplicationsHeadline applicationsHeadline(SessionBridge& bridge, const Applications& all,
+ApplicationsHeadline applicationsHeadline(const SessionBridge& bridge, const Applications& all,
                                           const QString& listWarning) {
     if (all.empty()) {
         const bool isComplete = listWarning.isEmpty() && bridge.cluster().state == api::ClusterState::running;
@@ -270,7 +200,9 @@ ApplicationsHeadline applicationsHeadline(SessionBridge& bridge, const Applicati
     }
 
     const auto rank = [](const auto& entry) {
-        return std::pair(entry.second.status.level, -entry.second.lag.records().value_or(-1));
+        const Application& it = entry.second;
+        const bool isCurrent = it.progress.state == api::GroupState::current;
+        return std::tuple(it.status.level, !it.recordsBehind(), isCurrent, -it.recordsBehind().value_or(-1));
     };
     const Application& worst = std::ranges::min_element(all, {}, rank)->second;
     const QString& cause = worst.status.cause;
@@ -279,7 +211,7 @@ ApplicationsHeadline applicationsHeadline(SessionBridge& bridge, const Applicati
 
     if (!worst.status.isProblem()) {
         if (listWarning.isEmpty() && worst.status.level != ApplicationLevel::unknown)
-            return quietApplicationsHeadline(bridge, worst);
+            return quietApplicationsHeadline(worst);
         return {ApplicationList::tr("Unknown"), style::Tone::muted,
                 listWarning.isEmpty() ? sentences.front() : listWarning};
     }

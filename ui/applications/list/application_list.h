@@ -1,8 +1,9 @@
 // Joins consumer groups and clients into applications, and derives the status of each from the rules for
-// client health, stalled groups and rising lag. UI thread.
+// client health, stalled groups and group progress. UI thread.
 #pragma once
 
 #include "analysis/progress.h"
+#include "api/commands/progress_commands.h"
 #include "api/commands/wire_commands.h"
 #include "ui/core/bridge/session_bridge.h"
 #include "ui/core/models/lines_model.h"
@@ -23,8 +24,9 @@ struct ApplicationStatus {
     enum class Level { failing, degraded, unknown, normal, inactive };
 
     Level level = Level::normal;
-    QString label;         ///< A word or two.
-    QString cause, remedy; ///< Either may be empty.
+    QString label;                          ///< A word or two.
+    QString cause, remedy;                  ///< Either may be empty.
+    style::Tone tone = style::Tone::normal; ///< Of the label as a headline.
 
     bool isProblem() const { return level <= Level::degraded; }
     const style::StateColors& colors() const;
@@ -39,8 +41,13 @@ struct Application {
     std::optional<api::Group> group;
     std::vector<api::Client> clients; ///< The least healthy first. An external cluster reports none.
     api::LagSum lag;
+    api::GroupProgress progress;
     ApplicationStatus status;
 
+    /// The estimate if the lag is known only in part.
+    std::optional<std::int64_t> recordsBehind() const {
+        return progress.is_lag_estimate ? progress.lag : lag.records();
+    }
     /// {"group", ID}, or "client" and the clientPath().
     QStringList path() const;
     /// The first client whose path begins with `wanted`, or null.
@@ -76,7 +83,7 @@ struct ApplicationsHeadline {
 
 /// Names the worst application and its cause. `listWarning` says why the list may be incomplete or out of
 /// date, or is empty.
-ApplicationsHeadline applicationsHeadline(SessionBridge& bridge, const Applications& all,
+ApplicationsHeadline applicationsHeadline(const SessionBridge& bridge, const Applications& all,
                                           const QString& listWarning);
 
 } // namespace ui

@@ -1,5 +1,6 @@
 #include "ui/applications/list/applications_page.h"
 
+#include "analysis/text/application_text.h"
 #include "ui/applications/data_flow/flow_painter.h"
 #include "ui/applications/data_flow/flow_panel.h"
 #include "ui/applications/data_flow/flow_view.h"
@@ -7,12 +8,14 @@
 #include "ui/applications/groups/lag_csv.h"
 #include "ui/applications/list/application_inspector.h"
 #include "ui/applications/list/consumers_tab.h"
-#include "ui/applications/list/trend_delegate.h"
+#include "ui/applications/producers/producer_page.h"
 #include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/data_status.h"
+#include "ui/core/bridge/group_states.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/data_flow/flow_sources.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/extension_points.h"
 #include "ui/core/panes/page_actions.h"
@@ -24,6 +27,7 @@
 #include <QScopedValueRollback>
 #include <QScrollBar>
 #include <QStackedWidget>
+#include <limits>
 
 namespace ui {
 
@@ -31,11 +35,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-enum class ApplicationColumn { name, kind, state, members, lag, trend, writes, reads, findings };
+enum class ApplicationColumn { name, kind, state, members, lag, catchUp, writes, reads };
 
 /// Sorts as text: the worst level first, then the largest lag, which is -1 if there is none.
 QString slowestFirstOrder(const Application& application) {
-    const qint64 lag = application.lag.records().value_or(-1);
+    const qint64 lag = application.recordsBehind().value_or(-1);
     const quint64 inverted = quint64{INT64_MAX} - static_cast<quint64>(lag);
     const int level = static_cast<int>(application.status.level);
     return QString::number(level) + QString::number(inverted).rightJustified(20, u'0') + application.name;
@@ -43,19 +47,24 @@ QString slowestFirstOrder(const Application& application) {
 
 void addClientCells(Line& line, const std::vector<api::Client>& clients) {
     double writes = 0, reads = 0;
-    qint64 findings = 0;
     for (const api::Client& client : clients) {
         writes += client.bytes_in_rate;
         reads += client.bytes_out_rate;
-        findings += std::ssize(client.findings);
     }
 
     line[ApplicationColumn::writes] = {writes > 0 ? format::byteRate(writes) : QString(), writes};
     line[ApplicationColumn::reads] = {reads > 0 ? format::byteRate(reads) : QString(), reads};
-    line[ApplicationColumn::findings] = {findings > 0 ? format::number(findings) : QString(), findings};
 }
 
-Line applicationLine(const Application& application, const QString& order, const GroupLags& lags) {
+LineCell catchUpCell(const api::GroupProgress& progress) {
+    if (progress.never_catches_up) return {ApplicationsPage::tr("never"), std::numeric_limits<double>::max()};
+    if (!progress.catch_up_seconds) return {QString(format::none), -1.0};
+
+    const double seconds = *progress.catch_up_seconds;
+    return {seconds > 0 ? translated(api::catch_up_text(seconds)) : QString(), seconds};
+}
+
+Line applicationLine(const Application& application, const QString& order) {
     const QString id = qt(application.key.group.value_or(application.key.client.id));
 
     Line line(RowKey::of(application.key));
@@ -66,18 +75,22 @@ Line applicationLine(const Application& application, const QString& order, const
 
     if (!application.group) {
         for (const auto column :
-             {ApplicationColumn::members, ApplicationColumn::lag, ApplicationColumn::trend})
+             {ApplicationColumn::members, ApplicationColumn::lag, ApplicationColumn::catchUp})
             line[column].order = qint64{-1};
         return line;
     }
 
     const api::Group& group = *application.group;
-    const GroupLags::Line* history = lags.find(group.id);
     line[ApplicationColumn::members] = countCell(group.details_unknown ? -1 : std::ssize(group.members));
     line[ApplicationColumn::lag] =
         totalLagCell(application.lag, ApplicationsPage::tr("Records that the group has not consumed yet"));
-    line[ApplicationColumn::trend] = {
-        trendArrow(history), history ? GroupLags::trend(*history).value_or(0) : 0, trendText(history)};
+    if (application.progress.is_lag_estimate) {
+        const qint64 lag = *application.progress.lag;
+        line[ApplicationColumn::lag] = {
+            u"≈ "_s + format::number(lag), lag,
+            ApplicationsPage::tr("It includes the partitions in which the group has not committed yet.")};
+    }
+    line[ApplicationColumn::catchUp] = catchUpCell(application.progress);
     return line;
 }
 
@@ -116,6 +129,14 @@ void addApplicationPanes(PaneRegistry& registry) {
                           .needs = &api::Capabilities::consume,
                           .data = {api::DataKind::groups, api::DataKind::offsets}});
 
+    registry.add(PaneInfo{.id = u"producer"_s,
+                          .title = ApplicationsPage::tr("Producer"),
+                          .help = "groups.md#see-how-a-producer-behaves",
+                          .area = PaneArea::child_page,
+                          .parent = page,
+                          .icon = u"send"_s,
+                          .create = makePage<ProducerPage>,
+                          .data = {api::DataKind::offsets}});
     registry.add(pageAction(u"group.list"_s, ApplicationsPage::tr("Consumer groups"),
                             u"committed offsets, members, assignment, share groups"_s, {page, {}, {}}));
     registry.add(pageAction(u"dataflow.show"_s, DataFlow::tr("Data flow"),
@@ -176,23 +197,20 @@ void ApplicationsPage::buildList() {
                            {Column::state, tr("State")},
                            {Column::members, tr("Members"), true},
                            {Column::lag, tr("Lag"), true},
-                           {Column::trend, tr("Trend")},
+                           {Column::catchUp, tr("Time to catch up"), true},
                            {Column::writes, tr("Writes"), true},
-                           {Column::reads, tr("Reads"), true},
-                           {Column::findings, tr("Findings"), true}},
+                           {Column::reads, tr("Reads"), true}},
                           this);
 
     DataTable* table = &list_->table();
-    table->setItemDelegateForColumn(columnIndex(Column::trend),
-                                    new TrendDelegate(GroupLags::of(cluster_.bridge()), this));
     table->setTextElideMode(Qt::ElideMiddle); // Names often differ only at one end.
     if (cluster_.isExternal()) {
-        for (const Column ofClients : {Column::writes, Column::reads, Column::findings})
+        for (const Column ofClients : {Column::writes, Column::reads})
             table->hideColumn(columnIndex(ofClients));
-        table->setOptionalColumns({Column::kind, Column::members, Column::trend});
+        table->setOptionalColumns({Column::kind, Column::members, Column::catchUp});
     } else {
         table->setOptionalColumns(
-            {Column::findings, Column::members, Column::kind, Column::reads, Column::writes, Column::trend});
+            {Column::members, Column::kind, Column::reads, Column::writes, Column::catchUp});
     }
 
     list_->onActivated([this](const RowKey&) {
@@ -237,6 +255,10 @@ void ApplicationsPage::watchCluster() {
     pollRarelyWhileIdle();
 
     connect(&Health::of(cluster_.bridge()), &Health::clientsChanged, this, &ApplicationsPage::refresh);
+    // An idle external cluster is polled rarely, but a group's state changes with time alone.
+    connect(&GroupStates::of(cluster_.bridge()), &GroupStates::changed, this, [this] {
+        if (cluster_.isExternal()) refresh();
+    });
     connect(&InternalItems::instance(), &InternalItems::changed, this, &ApplicationsPage::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, [this] {
         if (applications_.empty() || !listWarning().isEmpty()) refresh();
@@ -279,13 +301,13 @@ void ApplicationsPage::showEvent(QShowEvent* event) {
     Page::showEvent(event);
     refresh();
     Health::of(cluster_.bridge()).pollClients();
+    GroupStates::of(cluster_.bridge()).poll();
 }
 
 void ApplicationsPage::refresh() {
     if (!isVisible()) return;
 
     SessionBridge& bridge = cluster_.bridge();
-    GroupLags::of(bridge).update();
     Applications listed = cluster_.isRunning() ? listApplications(bridge, groups_) : Applications();
     removeHiddenGroups(bridge, listed);
     keepClientKinds(listed, applications_);
@@ -312,14 +334,13 @@ void ApplicationsPage::showList() {
     const DataTable& table = list_->table();
     if (!table.underMouse()) heldOrder_.clear();
 
-    const GroupLags& lags = GroupLags::of(cluster_.bridge());
     const QString text = filter_->text().trimmed();
     std::vector<Line> lines;
     for (const auto& [key, application] : applications_) {
         if (!application.matches(text) || (problemsOnly_->isChecked() && !application.status.isProblem()))
             continue;
         heldOrder_.try_emplace(key, slowestFirstOrder(application));
-        lines.push_back(applicationLine(application, heldOrder_.at(key), lags));
+        lines.push_back(applicationLine(application, heldOrder_.at(key)));
     }
 
     const QScopedValueRollback updating(isUpdatingViews_, true);
@@ -330,11 +351,6 @@ void ApplicationsPage::showList() {
     if (list_->count() == 0) showEmptyState();
     showSelection();
     updateExport();
-
-    // The trend lines advance even without changes.
-    const int trend = columnIndex(ApplicationColumn::trend);
-    table.viewport()->update(table.columnViewportPosition(trend), 0, table.columnWidth(trend),
-                             table.height());
 }
 
 void ApplicationsPage::showEmptyState() {

@@ -28,7 +28,11 @@ ConsumersTab::ConsumersTab(ClusterContext& cluster, const QString& topic, QWidge
                           this)),
       inspector_(new ApplicationInspector(cluster, this)) {
     list_->table().setOptionalColumns({TopicConsumerColumn::partitions, TopicConsumerColumn::members});
-    beginTab(this)->addWidget(list_->withInspector(inspector_), 1);
+    QPushButton* producers = makeButton(tr("Producers"), "topicProducers", this,
+                                        [this] { cluster_.go(u"producer"_s, {u"topic"_s, qt(topic_)}); });
+    producers->setToolTip(
+        tr("Show how the topic's records are batched, and how they spread over its partitions"));
+    beginTab(this, lineOf({}, {producers}))->addWidget(list_->withInspector(inspector_), 1);
 
     connect(inspector_, &ApplicationInspector::clientChosen, this, [this](const QStringList& path) {
         shownClient_ = path;

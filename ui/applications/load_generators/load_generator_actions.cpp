@@ -8,6 +8,8 @@
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
+#include <algorithm>
 
 namespace ui {
 namespace {
@@ -20,7 +22,7 @@ struct LoadGeneratorText {
     Q_DECLARE_TR_FUNCTIONS(ui::LoadGeneratorText)
 };
 
-ActionInfo makeGeneratorAction(const api::LoadGeneratorRow& row, LoadGeneratorAction action, int group,
+ActionInfo makeGeneratorAction(const api::LoadGeneratorRow& row, api::Command command, int group,
                                const QString& id, const QString& verb, const QString& disabledReason) {
     ActionInfo made;
     const QString name = qt(row.name);
@@ -31,9 +33,30 @@ ActionInfo makeGeneratorAction(const api::LoadGeneratorRow& row, LoadGeneratorAc
     made.group = group;
 
     made.disabledReason = [disabledReason](const ClusterContext*) { return disabledReason; };
-    made.run = [command = api::ControlLoadGenerator{row.id, action}](
-                   ClusterContext* cluster, QWidget* window) { submitOrReport(*cluster, command, window); };
+    made.run = [command = std::move(command)](ClusterContext* cluster, QWidget* window) {
+        submitOrReport(*cluster, command, window);
+    };
     return made;
+}
+
+void addMemberActions(std::vector<ActionInfo>& all, const ClusterContext& cluster,
+                      const api::LoadGeneratorRow& row, const api::ConsumerPlan& plan,
+                      const QString& disabledReason) {
+    constexpr std::int32_t firstDelayMs = 100, maxDelayMs = 60'000;
+    const auto setDelay = [&](std::int32_t delayMs) {
+        return api::ControlLoadGenerator{row.id, LoadGeneratorAction::set_delay, delayMs};
+    };
+
+    all.push_back(makeGeneratorAction(row, setDelay(std::clamp(4 * plan.delay_ms, firstDelayMs, maxDelayMs)),
+                                      2, u"slow_down"_s, LoadGeneratorText::tr("Slow down"), disabledReason));
+    all.push_back(makeGeneratorAction(
+        row, setDelay(0), 2, u"full_speed"_s, LoadGeneratorText::tr("Full speed"),
+        plan.delay_ms == 0 ? LoadGeneratorText::tr("It has no processing time.") : disabledReason));
+
+    static const QRegularExpression number(u"-\\d+$"_s);
+    const api::StartLoadGenerators another{qt(row.name).remove(number).toStdString(), plan};
+    all.push_back(makeGeneratorAction(row, another, 2, u"add_member"_s, LoadGeneratorText::tr("Add member"),
+                                      produceDisabledReason(cluster)));
 }
 
 } // namespace
@@ -52,7 +75,8 @@ std::vector<ActionInfo> loadGeneratorActions(const ClusterContext& cluster,
     std::vector<ActionInfo> all;
     const auto add = [&](LoadGeneratorAction action, int group, const QString& id, const QString& verb,
                          const QString& disabledReason) {
-        all.push_back(makeGeneratorAction(row, action, group, id, verb, disabledReason));
+        all.push_back(makeGeneratorAction(row, api::ControlLoadGenerator{row.id, action}, group, id, verb,
+                                          disabledReason));
     };
 
     if (row.state == LoadGeneratorState::paused)
@@ -63,6 +87,8 @@ std::vector<ActionInfo> loadGeneratorActions(const ClusterContext& cluster,
     add(LoadGeneratorAction::kill, 0, u"kill"_s, LoadGeneratorText::tr("Kill (kill -9)"), over);
     add(LoadGeneratorAction::start, 1, u"start"_s, LoadGeneratorText::tr("Start again"), again);
     add(LoadGeneratorAction::forget, 1, u"forget"_s, LoadGeneratorText::tr("Remove"), lives);
+    if (const auto* plan = std::get_if<api::ConsumerPlan>(&row.plan))
+        addMemberActions(all, cluster, row, *plan, stops);
     return all;
 }
 

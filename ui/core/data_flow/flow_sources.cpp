@@ -3,9 +3,8 @@
 #include "analysis/progress.h"
 #include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/data_status.h"
-#include "ui/core/bridge/group_lags.h"
+#include "ui/core/bridge/group_states.h"
 #include "ui/core/bridge/health.h"
-#include "ui/core/data_flow/rising_lag.h"
 #include "ui/core/style/format.h"
 
 namespace ui {
@@ -58,13 +57,13 @@ std::map<std::string, FlowGroup> FlowSources::groups() {
     SessionBridge& bridge = cluster_.bridge();
     const qint64 now = monotonicMs();
     const bool knowsLag = isKnown(bridge.cluster(), api::DataKind::offsets);
-    GroupLags& lags = GroupLags::of(bridge);
-    lags.update();
+    GroupStates& states = GroupStates::of(bridge);
 
     std::map<std::string, FlowGroup> all;
     for (const auto& [key, row] : bridge.groups()) {
         FlowGroup& group =
-            all[row.id] = {.members = row.members, .isLagRising = isFallingBehind(bridge, row)};
+            all[row.id] = {.members = row.members,
+                           .isLagRising = states.find(row.id).state == api::GroupState::falling_behind};
         if (const api::StalledGroup* stalled = Health::of(bridge).stalledGroup(row.id))
             group.stall = stalled->state;
 
@@ -73,7 +72,7 @@ std::map<std::string, FlowGroup> FlowSources::groups() {
                 const api::LagSum lag = api::lag_of(bridge.rows(), row.offsets, place.topic);
                 group.topics[place.topic] = {
                     knowsLag ? lag.records() : std::nullopt,
-                    lags.commitRates().rate(row.id, place.topic, windowSeconds_ * qint64{1000}, now),
+                    states.commitRates().rate(row.id, place.topic, windowSeconds_ * qint64{1000}, now),
                     lag.is_partial()};
             }
         }

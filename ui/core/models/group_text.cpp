@@ -74,26 +74,6 @@ QString causeText(const api::RebalanceParticipant& part) {
                : GroupText::tr("%1: %2").arg(words, qt(part.client_reason));
 }
 
-const style::StateColors& causeColors(GroupCause cause) {
-    const style::Colors& c = style::colors();
-    switch (cause) {
-    case GroupCause::none:
-        return c.neutral;
-    case GroupCause::joined:
-    case GroupCause::restarted:
-        return c.ok;
-    case GroupCause::session_timeout:
-    case GroupCause::rebalance_timeout:
-    case GroupCause::group_full:
-        return c.bad;
-    case GroupCause::left:
-    case GroupCause::removed:
-        return c.warning;
-    default:
-        return c.info;
-    }
-}
-
 bool hadAssignment(const api::GroupRebalanced& event) {
     return std::ranges::any_of(event.members,
                                [](const api::RebalanceParticipant& part) { return !part.before.empty(); });
@@ -124,6 +104,8 @@ QString rebalanceMessage(const api::GroupRebalanced& event) {
     QString message;
     if (event.assignor.empty())
         message = GroupText::tr("Group %1 is now empty").arg(group);
+    else if (event.pause_ms < 0)
+        message = GroupText::tr("Group %1 rebalanced").arg(group);
     else if (event.generation == event.generation_before)
         message = GroupText::tr("Group %1 kept its assignment").arg(group);
     else if (!hadAssignment(event))

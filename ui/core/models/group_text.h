@@ -18,8 +18,6 @@ QString memberName(const api::GroupRebalanced& event, const api::RebalancePartic
 
 /// "joined", "left: the consumer is being closed". Empty if the member did not trigger the rebalance.
 QString causeText(const api::RebalanceParticipant& part);
-/// The colors that distinguish joining, leaving, timing out and other causes.
-const style::StateColors& causeColors(api::GroupCause cause);
 
 /// "Group billing rebalanced in 3.1 s: consumer-2 joined".
 QString rebalanceMessage(const api::GroupRebalanced& event);

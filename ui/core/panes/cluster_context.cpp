@@ -5,7 +5,7 @@
 
 #include "api/commands/security_commands.h"
 #include "api/rows/layout.h"
-#include "ui/core/bridge/group_lags.h"
+#include "ui/core/bridge/group_states.h"
 #include "ui/core/bridge/history.h"
 #include "ui/core/bridge/lag_history.h"
 #include "ui/core/bridge/rate_history.h"
@@ -28,7 +28,7 @@ ClusterContext::ClusterContext(QString key, const api::ClusterLayout& layout, QS
     History::of(*bridge_);
     LagHistory::of(*bridge_);
     RateHistory::of(*bridge_);
-    GroupLags::of(*bridge_);
+    GroupStates::of(*bridge_);
 }
 
 ClusterContext::ClusterContext(ClusterContext& first, int windowId, Navigator& navigator)
