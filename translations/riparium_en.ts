@@ -530,6 +530,20 @@
             <numerusform>The counts of %n keys are too high.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>About %1 records behind.</source>
+        <translation>
+            <numerusform>About %1 record behind.</numerusform>
+            <numerusform>About %1 records behind.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 records behind.</source>
+        <translation>
+            <numerusform>%1 record behind.</numerusform>
+            <numerusform>%1 records behind.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::AclsPage</name>
@@ -565,30 +579,6 @@
         <translation>
             <numerusform>%n firing</numerusform>
             <numerusform>%n firing</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::ApplicationInspector</name>
-    <message numerus="yes">
-        <source>Bootstrapped %1 time(s) in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</source>
-        <translation>
-            <numerusform>Bootstrapped %1 time in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</numerusform>
-            <numerusform>Bootstrapped %1 times in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Group %1 rebalanced %2 time(s) in a minute. See its rebalances for the cause, and check max.poll.interval.ms and group.instance.id.</source>
-        <translation>
-            <numerusform>Group %1 rebalanced %2 time in a minute. See its rebalances for the cause, and check max.poll.interval.ms and group.instance.id.</numerusform>
-            <numerusform>Group %1 rebalanced %2 times in a minute. See its rebalances for the cause, and check max.poll.interval.ms and group.instance.id.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Commits every 5 s while group %1 lags by %2 record(s). With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</source>
-        <translation>
-            <numerusform>Commits every 5 s while group %1 lags by %2 record. With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</numerusform>
-            <numerusform>Commits every 5 s while group %1 lags by %2 records. With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</numerusform>
         </translation>
     </message>
 </context>
@@ -660,6 +650,23 @@
         <translation>
             <numerusform>%n member</numerusform>
             <numerusform>%n members</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::CanvasMemberText</name>
+    <message numerus="yes">
+        <source>%n partition(s)</source>
+        <translation>
+            <numerusform>%n partition</numerusform>
+            <numerusform>%n partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Partition(s) %1</source>
+        <translation>
+            <numerusform>Partition %1</numerusform>
+            <numerusform>Partitions %1</numerusform>
         </translation>
     </message>
 </context>
@@ -1116,6 +1123,16 @@
     </message>
 </context>
 <context>
+    <name>ui::GroupPanel</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n more</numerusform>
+            <numerusform>%n more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::GuideWindow</name>
     <message numerus="yes">
         <source>%n section(s) found</source>
@@ -1269,10 +1286,10 @@
 <context>
     <name>ui::PartitionInspector</name>
     <message numerus="yes">
-        <source>Broker %1 has %2 record(s) that the leader lacks. It will truncate its log when it returns.</source>
+        <source>Broker %1 has at least %2 record(s) that the leader lacks. When it returns, it truncates them, and any writes that reach it before it learns of the new leader.</source>
         <translation>
-            <numerusform>Broker %1 has %2 record that the leader lacks. It will truncate its log when it returns.</numerusform>
-            <numerusform>Broker %1 has %2 records that the leader lacks. It will truncate its log when it returns.</numerusform>
+            <numerusform>Broker %1 has at least %2 record that the leader lacks. When it returns, it truncates them, and any writes that reach it before it learns of the new leader.</numerusform>
+            <numerusform>Broker %1 has at least %2 records that the leader lacks. When it returns, it truncates them, and any writes that reach it before it learns of the new leader.</numerusform>
         </translation>
     </message>
 </context>
@@ -1587,6 +1604,44 @@
     </message>
 </context>
 <context>
+    <name>ui::RebalanceInspector</name>
+    <message numerus="yes">
+        <source>%n partition(s), %1</source>
+        <translation>
+            <numerusform>%n partition, %1</numerusform>
+            <numerusform>%n partitions, %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s), up to %1</source>
+        <translation>
+            <numerusform>%n partition, up to %1</numerusform>
+            <numerusform>%n partitions, up to %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s)</source>
+        <translation>
+            <numerusform>%n partition</numerusform>
+            <numerusform>%n partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>at most %1 record(s)</source>
+        <translation>
+            <numerusform>at most %1 record</numerusform>
+            <numerusform>at most %1 records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) paused without moving. A cooperative assignor or group.protocol=consumer pauses only those that move.</source>
+        <translation>
+            <numerusform>%n partition paused without moving. A cooperative assignor or group.protocol=consumer pauses only those that move.</numerusform>
+            <numerusform>%n partitions paused without moving. A cooperative assignor or group.protocol=consumer pauses only those that move.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::RecordExportDialog</name>
     <message numerus="yes">
         <source>Exported %1 record(s) to %2.</source>
@@ -1746,6 +1801,20 @@
         <translation>
             <numerusform>%n topic was deleted</numerusform>
             <numerusform>%n topics were deleted</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rebalance(s)</source>
+        <translation>
+            <numerusform>%n rebalance</numerusform>
+            <numerusform>%n rebalances</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (and %n more rebalance(s))</source>
+        <translation>
+            <numerusform>%1 (and %n more rebalance)</numerusform>
+            <numerusform>%1 (and %n more rebalances)</numerusform>
         </translation>
     </message>
 </context>
@@ -2241,19 +2310,12 @@
     </message>
 </context>
 <context>
-    <name>ui::TrendDelegate</name>
+    <name>ui::UncleanElection</name>
     <message numerus="yes">
-        <source>+%1 record(s) in %2</source>
+        <source>It lacked %1 record(s) at the leader&apos;s last report. They would be lost, even if they were acknowledged, and so would any later ones.</source>
         <translation>
-            <numerusform>+%1 record in %2</numerusform>
-            <numerusform>+%1 records in %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>−%1 record(s) in %2</source>
-        <translation>
-            <numerusform>−%1 record in %2</numerusform>
-            <numerusform>−%1 records in %2</numerusform>
+            <numerusform>It lacked %1 record at the leader&apos;s last report. They would be lost, even if they were acknowledged, and so would any later ones.</numerusform>
+            <numerusform>It lacked %1 records at the leader&apos;s last report. They would be lost, even if they were acknowledged, and so would any later ones.</numerusform>
         </translation>
     </message>
 </context>

@@ -32,10 +32,6 @@
         <translation>Leader</translation>
     </message>
     <message>
-        <source>Replication in</source>
-        <translation>Sao chép vào</translation>
-    </message>
-    <message>
         <source>CPU idle</source>
         <translation>CPU rảnh</translation>
     </message>
@@ -48,24 +44,12 @@
         <translation>Kết nối của client</translation>
     </message>
     <message>
-        <source>Requests</source>
-        <translation>Yêu cầu</translation>
-    </message>
-    <message>
         <source>Size on disk</source>
         <translation>Dung lượng trên đĩa</translation>
     </message>
     <message>
-        <source>Estimated time lag</source>
-        <translation>Độ trễ thời gian ước tính</translation>
-    </message>
-    <message>
         <source>Lag per partition</source>
         <translation>Độ trễ theo partition</translation>
-    </message>
-    <message>
-        <source>Max partition lag</source>
-        <translation>Độ trễ partition lớn nhất</translation>
     </message>
     <message>
         <source>Remote size</source>
@@ -84,10 +68,6 @@
         <translation>Byte đọc từ xa</translation>
     </message>
     <message>
-        <source>Remote reads</source>
-        <translation>Đọc từ xa</translation>
-    </message>
-    <message>
         <source>Copy errors</source>
         <translation>Lỗi sao chép</translation>
     </message>
@@ -98,14 +78,6 @@
     <message>
         <source>Queued reads</source>
         <translation>Lượt đọc đang chờ</translation>
-    </message>
-    <message>
-        <source>Copiers idle</source>
-        <translation>Luồng sao chép rảnh</translation>
-    </message>
-    <message>
-        <source>Readers idle</source>
-        <translation>Luồng đọc rảnh</translation>
     </message>
     <message>
         <source>Records in by topic</source>
@@ -124,10 +96,6 @@
         <translation>Broker trực tuyến</translation>
     </message>
     <message>
-        <source>Replicas</source>
-        <translation>Replica</translation>
-    </message>
-    <message>
         <source>Size on disk by topic</source>
         <translation>Kích thước trên đĩa theo topic</translation>
     </message>
@@ -140,12 +108,28 @@
         <translation>Đĩa đầy nhất</translation>
     </message>
     <message>
-        <source>Consumer lag: time to catch up</source>
-        <translation>Consumer lag: thời gian để bắt kịp</translation>
-    </message>
-    <message>
         <source>The dashboard “%1” cannot be read, and stays in %2: %3</source>
         <translation>Không đọc được bảng theo dõi “%1”, và nó vẫn nằm trong %2: %3</translation>
+    </message>
+    <message>
+        <source>Records in flight</source>
+        <translation>Bản ghi đang xử lý</translation>
+    </message>
+    <message>
+        <source>Records redelivered</source>
+        <translation>Bản ghi được giao lại</translation>
+    </message>
+    <message>
+        <source>Time to catch up</source>
+        <translation>Thời gian để bắt kịp</translation>
+    </message>
+    <message>
+        <source>Records read</source>
+        <translation>Bản ghi đã đọc</translation>
+    </message>
+    <message>
+        <source>Records written</source>
+        <translation>Bản ghi đã ghi</translation>
     </message>
 </context>
 <context>
@@ -813,6 +797,10 @@
         <translation>
             <numerusform>%1 partition đổi leader</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Group %1 rebalanced</source>
+        <translation>Group %1 đã rebalance</translation>
     </message>
 </context>
 <context>
@@ -1937,10 +1925,6 @@ A **consumer group** saves its position in each partition by committing an offse
         <translation>Thêm consumer</translation>
     </message>
     <message>
-        <source>When a member joins or leaves, the group **rebalances**: it divides the work among its members again.</source>
-        <translation>Khi có thành viên vào hoặc rời đi, group sẽ **cân bằng lại** (rebalance), tức là chia lại việc cho các thành viên.</translation>
-    </message>
-    <message>
         <source>How will four members share three partitions?</source>
         <translation>Bốn thành viên sẽ chia nhau ba partition thế nào?</translation>
     </message>
@@ -1959,10 +1943,6 @@ A **consumer group** saves its position in each partition by committing an offse
     <message>
         <source>A partition belongs to one member of a consumer group, which keeps its records in order. So the partition count limits the parallelism. An idle member can take over when another fails.</source>
         <translation>Mỗi partition chỉ thuộc về một thành viên của consumer group, nhờ vậy bản ghi giữ đúng thứ tự. Do đó số partition là giới hạn của mức song song. Thành viên rảnh có thể thế chỗ khi thành viên khác hỏng.</translation>
-    </message>
-    <message>
-        <source>Start more consumers of `orders`, until `billing` has four members.</source>
-        <translation>Khởi động thêm consumer đọc `orders` cho đến khi `billing` có bốn thành viên.</translation>
     </message>
     <message>
         <source>Members of billing</source>
@@ -2007,14 +1987,6 @@ A **consumer group** saves its position in each partition by committing an offse
     <message>
         <source>The brokers keep the offsets in `__consumer_offsets`. By default they expire 7 days after the last member has left. Until then, the group resumes where it stopped.</source>
         <translation>Broker giữ offset trong `__consumer_offsets`. Theo mặc định, chúng hết hạn 7 ngày sau khi thành viên cuối cùng rời đi. Trước lúc đó, group sẽ đọc tiếp từ chỗ đã dừng.</translation>
-    </message>
-    <message>
-        <source>Stop all consumers of `billing`. Then produce one record to `orders`.</source>
-        <translation>Dừng mọi consumer của `billing`. Sau đó ghi một bản ghi vào `orders`.</translation>
-    </message>
-    <message>
-        <source>Right-click each consumer and choose **Stop**. A killed one stays a member until its session times out. Ctrl+Shift+P opens **Produce**.</source>
-        <translation>Nhấp chuột phải vào từng consumer rồi chọn **Dừng**. Consumer bị giết vẫn là thành viên cho đến khi hết hạn phiên. Ctrl+Shift+P mở bảng **Ghi**.</translation>
     </message>
     <message>
         <source>A paused consumer is still a member. Choose **Stop** instead.</source>
@@ -2063,10 +2035,6 @@ A replay is safe only if processing is **idempotent**: billing must replace an i
     <message>
         <source>Consume `orders` in the group `billing` until the lag is 0 again.</source>
         <translation>Đọc `orders` trong group `billing` cho đến khi độ trễ lại về 0.</translation>
-    </message>
-    <message>
-        <source>Right-click a stopped consumer and choose **Start again**.</source>
-        <translation>Nhấp chuột phải vào một consumer đã dừng rồi chọn **Khởi động lại**.</translation>
     </message>
     <message>
         <source>acks, ISR and an AZ outage</source>
@@ -6413,10 +6381,6 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
         <translation>Yêu cầu tới %1 sẽ hết thời gian chờ cho đến khi broker của chúng trở lại hoặc replica khác tiếp quản.</translation>
     </message>
     <message>
-        <source>Lagging</source>
-        <translation>Đang trễ</translation>
-    </message>
-    <message>
         <source>Add consumers, up to one per partition, or process records faster.</source>
         <translation>Hãy thêm consumer, tối đa một cho mỗi partition, hoặc xử lý bản ghi nhanh hơn.</translation>
     </message>
@@ -8131,10 +8095,6 @@ Khi AZ trở lại, broker của nó sẽ lấy về phần còn thiếu.</trans
         <translation>Ở trang **Ứng dụng → Bộ tạo tải**, bấm **Khởi động consumer…** rồi nhập tên group. Lần commit đầu có thể mất vài giây.</translation>
     </message>
     <message>
-        <source>Click **Start consumers…** again, with the same group. Then open `billing` on **Applications → Groups and clients** to see the assignment.</source>
-        <translation>Bấm lại **Khởi động consumer…** với cùng group. Sau đó mở `billing` ở trang **Ứng dụng → Group và client** để xem phân công.</translation>
-    </message>
-    <message>
         <source>On **Applications → Groups and clients**, double-click `billing`, click **Reset offsets…** and choose **Earliest**.</source>
         <translation>Ở trang **Ứng dụng → Group và client**, nhấp đúp `billing`, bấm **Đặt lại offset…** rồi chọn **Sớm nhất**.</translation>
     </message>
@@ -8657,6 +8617,130 @@ Bài này có tài khoản AWS cục bộ riêng, hiển thị ở các trang **
     <message>
         <source>Check the output&apos;s format, its schema and max.message.bytes.</source>
         <translation>Hãy kiểm tra định dạng, schema và max.message.bytes của đầu ra.</translation>
+    </message>
+    <message>
+        <source>The canvas shows the members of `billing` below the brokers, each with its partitions.
+
+When a member joins or leaves, the group **rebalances**: it divides the work among its members again.</source>
+        <translation>Sơ đồ hiển thị các thành viên của `billing` bên dưới các broker, mỗi thành viên kèm các partition của nó.
+
+Khi có thành viên vào hoặc rời đi, group sẽ **cân bằng lại** (rebalance), tức là chia lại việc cho các thành viên.</translation>
+    </message>
+    <message>
+        <source>Click **Add member** until `billing` has four members. Watch the partitions move after each click.</source>
+        <translation>Nhấp **Thêm thành viên** cho đến khi `billing` có bốn thành viên. Hãy xem các partition di chuyển sau mỗi lần nhấp.</translation>
+    </message>
+    <message>
+        <source>**Add member** is below the members on the canvas of **Cluster**. **Details** opens the group&apos;s page. Click a rebalance there, under **Who read which partition**, to see its cause, its pause and the partitions that moved.</source>
+        <translation>**Thêm thành viên** nằm dưới các thành viên trên sơ đồ của **Cluster**. **Chi tiết** mở trang của group. Ở đó, dưới **Ai đã đọc partition nào**, hãy nhấp vào một lần cân bằng lại để xem nguyên nhân, thời gian tạm dừng và các partition đã chuyển.</translation>
+    </message>
+    <message>
+        <source>Stop the members of `billing` one by one, and watch the others take over. Then produce one record to `orders`.</source>
+        <translation>Dừng lần lượt từng thành viên của `billing`, và xem các thành viên còn lại tiếp quản. Sau đó ghi một bản ghi vào `orders`.</translation>
+    </message>
+    <message>
+        <source>Click **Stop** on each member. A killed one stays a member until its session times out. Ctrl+Shift+P opens **Produce**.</source>
+        <translation>Nhấp **Dừng** trên từng thành viên. Consumer bị giết vẫn là thành viên cho đến khi hết hạn phiên. Ctrl+Shift+P mở bảng **Ghi**.</translation>
+    </message>
+    <message>
+        <source>Click **Add member**, and watch the triangles of the committed offsets move along the logs.</source>
+        <translation>Nhấp **Thêm thành viên**, và xem các tam giác của offset đã commit di chuyển dọc theo log.</translation>
+    </message>
+    <message>
+        <source>Current</source>
+        <translation>Đã theo kịp</translation>
+    </message>
+    <message>
+        <source>It reads the records as they arrive.</source>
+        <translation>Nó đọc bản ghi ngay khi chúng đến.</translation>
+    </message>
+    <message>
+        <source>Behind</source>
+        <translation>Đang trễ</translation>
+    </message>
+    <message>
+        <source>It is not committing.</source>
+        <translation>Nó không commit.</translation>
+    </message>
+    <message>
+        <source>It reads as fast as records arrive, so it never catches up.</source>
+        <translation>Nó đọc nhanh bằng tốc độ bản ghi đến, nên không bao giờ theo kịp.</translation>
+    </message>
+    <message>
+        <source>Whether it is catching up is not known yet.</source>
+        <translation>Chưa biết nó có đang đuổi kịp hay không.</translation>
+    </message>
+    <message>
+        <source>Catching up</source>
+        <translation>Đang đuổi kịp</translation>
+    </message>
+    <message>
+        <source>At this pace it is current in about %1.</source>
+        <translation>Với tốc độ này, nó sẽ theo kịp sau khoảng %1.</translation>
+    </message>
+    <message>
+        <source>How long that takes is not known yet.</source>
+        <translation>Chưa biết việc đó mất bao lâu.</translation>
+    </message>
+    <message>
+        <source>Falling behind</source>
+        <translation>Đang tụt lại</translation>
+    </message>
+    <message>
+        <source>Records arrive faster than it reads them, so it never catches up.</source>
+        <translation>Bản ghi đến nhanh hơn tốc độ đọc, nên nó không bao giờ theo kịp.</translation>
+    </message>
+    <message>
+        <source>Its pace since the rebalance is not known yet.</source>
+        <translation>Chưa biết tốc độ của nó kể từ lần rebalance.</translation>
+    </message>
+    <message>
+        <source>It has no members.</source>
+        <translation>Nó không có thành viên nào.</translation>
+    </message>
+    <message>
+        <source>Its lag is not known, because a commit or the end of a log is missing.</source>
+        <translation>Không rõ độ trễ của nó, vì thiếu một commit hoặc điểm cuối của log.</translation>
+    </message>
+    <message>
+        <source>The next record is %1 old.</source>
+        <translation>Bản ghi kế tiếp đã có từ %1 trước.</translation>
+    </message>
+    <message>
+        <source>%1 has all partitions. More members would share the work.</source>
+        <translation>%1 giữ tất cả partition. Thêm thành viên sẽ chia bớt việc.</translation>
+    </message>
+    <message>
+        <source>%1 has most of the lag. More members do not help, because only one can read it.</source>
+        <translation>%1 chiếm phần lớn độ trễ. Thêm thành viên không giúp được, vì chỉ một thành viên đọc được nó.</translation>
+    </message>
+    <message>
+        <source>It produces with acks=%1, so records are lost if the leader fails. Set acks=all.</source>
+        <translation>Nó ghi với acks=%1, nên bản ghi sẽ mất nếu leader hỏng. Hãy đặt acks=all.</translation>
+    </message>
+    <message>
+        <source>It uses %1 version %2, which predates Kafka 2.1. Update the client library.</source>
+        <translation>Nó dùng %1 phiên bản %2, cũ hơn Kafka 2.1. Hãy cập nhật thư viện client.</translation>
+    </message>
+    <message numerus="yes">
+        <source>About %1 records behind.</source>
+        <translation>
+            <numerusform>Trễ khoảng %1 bản ghi.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 records behind.</source>
+        <translation>
+            <numerusform>Trễ %1 bản ghi.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Every batch holds one record (%1/s). Raise linger.ms, and do not wait for each record, to get fewer requests and better compression.</source>
+        <translation>Mỗi batch chỉ chứa một bản ghi (%1/giây). Hãy tăng linger.ms và đừng chờ từng bản ghi, để có ít yêu cầu hơn và nén tốt hơn.</translation>
+    </message>
+    <message>
+        <source>Group %1 keeps rebalancing (%2/min). See the causes on its page, and check max.poll.interval.ms and group.instance.id.</source>
+        <translation>Group %1 liên tục rebalance (%2/phút). Hãy xem nguyên nhân trên trang của nó, và kiểm tra max.poll.interval.ms cùng group.instance.id.</translation>
     </message>
 </context>
 <context>
@@ -9592,42 +9676,8 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
 <context>
     <name>ui::ApplicationInspector</name>
     <message>
-        <source>Produces with acks=%1, so records are lost if the leader fails. Set acks=all.</source>
-        <translation>Ghi với acks=%1 nên bản ghi sẽ mất nếu leader hỏng. Hãy đặt acks=all.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Bootstrapped %1 time(s) in a row from broker %2. If that is its only bootstrap server, it cannot start while that broker is down. List one in each AZ.</source>
-        <translation>
-            <numerusform>Đã bootstrap %1 lần liên tiếp từ broker %2. Nếu đó là bootstrap server duy nhất, client không thể khởi động khi broker đó ngừng. Hãy liệt kê mỗi AZ một server.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Uses %1 version %2, which predates Kafka 2.1. Update the client library.</source>
-        <translation>Dùng %1 phiên bản %2, cũ hơn Kafka 2.1. Hãy cập nhật thư viện client.</translation>
-    </message>
-    <message>
-        <source>Sends many batches of only %1. Raise linger.ms for fewer requests and better compression.</source>
-        <translation>Gửi nhiều lô chỉ %1. Hãy tăng linger.ms để giảm số yêu cầu và nén tốt hơn.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Group %1 rebalanced %2 time(s) in a minute. See its rebalances for the cause, and check max.poll.interval.ms and group.instance.id.</source>
-        <translation>
-            <numerusform>Group %1 đã cân bằng lại %2 lần trong một phút. Hãy xem nguyên nhân trong các lần cân bằng lại, và kiểm tra max.poll.interval.ms cùng group.instance.id.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Commits every 5 s while group %1 lags by %2 record(s). With enable.auto.commit, a crash can duplicate or skip records. Commit offsets after processing.</source>
-        <translation>
-            <numerusform>Commit mỗi 5 giây trong khi group %1 trễ %2 bản ghi. Với enable.auto.commit, sự cố có thể làm lặp hoặc bỏ sót bản ghi. Hãy commit offset sau khi xử lý.</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Lag</source>
         <translation>Độ trễ</translation>
-    </message>
-    <message>
-        <source>Trend</source>
-        <translation>Xu hướng</translation>
     </message>
     <message>
         <source>Slowest in</source>
@@ -9640,10 +9690,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Type</source>
         <translation>Loại</translation>
-    </message>
-    <message>
-        <source>Protocol</source>
-        <translation>Giao thức</translation>
     </message>
     <message>
         <source>Problem began</source>
@@ -9737,16 +9783,24 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Unreachable IDs</source>
         <translation>ID không tới được</translation>
     </message>
+    <message>
+        <source>Read</source>
+        <translation>Đã đọc</translation>
+    </message>
+    <message>
+        <source>Written</source>
+        <translation>Đã ghi</translation>
+    </message>
+    <message>
+        <source>Open producer</source>
+        <translation>Mở producer</translation>
+    </message>
 </context>
 <context>
     <name>ui::ApplicationList</name>
     <message>
         <source>Connected</source>
         <translation>Đã kết nối</translation>
-    </message>
-    <message>
-        <source>Its members and offsets have not been read.</source>
-        <translation>Chưa đọc được thành viên và offset của nó.</translation>
     </message>
     <message>
         <source>Share group</source>
@@ -9785,18 +9839,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Chưa có group đang hoạt động nào commit offset, nên chưa có độ trễ để hiển thị.</translation>
     </message>
     <message>
-        <source>The slowest group is %1: %2.</source>
-        <translation>Group chậm nhất là %1: %2.</translation>
-    </message>
-    <message>
-        <source>Behind</source>
-        <translation>Đang chậm</translation>
-    </message>
-    <message>
-        <source>Keeping up</source>
-        <translation>Theo kịp</translation>
-    </message>
-    <message>
         <source>Unknown</source>
         <translation>Không rõ</translation>
     </message>
@@ -9807,28 +9849,12 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         </translation>
     </message>
     <message>
-        <source>The group has no members to read its records.</source>
-        <translation>Group không có thành viên nào để đọc các bản ghi.</translation>
-    </message>
-    <message>
-        <source>It keeps up: its commits bring the lag back down.</source>
-        <translation>Group theo kịp: các lần commit đưa lag giảm trở lại.</translation>
-    </message>
-    <message>
-        <source>Records arrive faster than the group commits them.</source>
-        <translation>Bản ghi đến nhanh hơn tốc độ commit của group.</translation>
-    </message>
-    <message>
-        <source>Its lag has not fallen in the last 30 seconds.</source>
-        <translation>Lag của group không giảm trong 30 giây qua.</translation>
-    </message>
-    <message>
-        <source>Measuring whether it keeps up, which takes 30 seconds.</source>
-        <translation>Đang đo xem group có theo kịp không, mất 30 giây.</translation>
-    </message>
-    <message>
         <source>No applications</source>
         <translation>Không có ứng dụng</translation>
+    </message>
+    <message>
+        <source>The slowest group is %1.</source>
+        <translation>Group chậm nhất là %1.</translation>
     </message>
 </context>
 <context>
@@ -9894,20 +9920,12 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Độ trễ</translation>
     </message>
     <message>
-        <source>Trend</source>
-        <translation>Xu hướng</translation>
-    </message>
-    <message>
         <source>Writes</source>
         <translation>Ghi</translation>
     </message>
     <message>
         <source>Reads</source>
         <translation>Đọc</translation>
-    </message>
-    <message>
-        <source>Findings</source>
-        <translation>Phát hiện</translation>
     </message>
     <message>
         <source>Could not list consumer groups: %1</source>
@@ -9980,6 +9998,18 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Export</source>
         <translation>Xuất</translation>
+    </message>
+    <message>
+        <source>never</source>
+        <translation>không bao giờ</translation>
+    </message>
+    <message>
+        <source>It includes the partitions in which the group has not committed yet.</source>
+        <translation>Con số này gồm cả các partition mà group chưa commit.</translation>
+    </message>
+    <message>
+        <source>Time to catch up</source>
+        <translation>Thời gian để bắt kịp</translation>
     </message>
 </context>
 <context>
@@ -10210,6 +10240,37 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
+    <name>ui::AssignmentTimeline</name>
+    <message>
+        <source>Who read which partition</source>
+        <translation>Ai đã đọc partition nào</translation>
+    </message>
+    <message>
+        <source>Left and Right choose a rebalance.</source>
+        <translation>Phím Trái và Phải chọn một lần rebalance.</translation>
+    </message>
+    <message>
+        <source>No member has been assigned a partition.</source>
+        <translation>Chưa thành viên nào được gán partition.</translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>Độ trễ</translation>
+    </message>
+    <message>
+        <source>no reader</source>
+        <translation>không ai đọc</translation>
+    </message>
+    <message>
+        <source>From %1</source>
+        <translation>Từ %1</translation>
+    </message>
+    <message>
+        <source>Until %1</source>
+        <translation>Đến %1</translation>
+    </message>
+</context>
+<context>
     <name>ui::AwsAccountPage</name>
     <message>
         <source>Accept any credentials</source>
@@ -10351,12 +10412,12 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Không có producer nào đang ghi.</translation>
     </message>
     <message>
-        <source>A replay does not show clients.</source>
-        <translation>Khi phát lại không hiển thị client.</translation>
-    </message>
-    <message>
         <source>No consumer is reading.</source>
         <translation>Không có consumer nào đang đọc.</translation>
+    </message>
+    <message>
+        <source>No client was recorded at this time.</source>
+        <translation>Không có client nào được ghi lại ở thời điểm này.</translation>
     </message>
 </context>
 <context>
@@ -10539,10 +10600,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>□ %1 đồng bộ</translation>
     </message>
     <message>
-        <source>▨ %1 catching up</source>
-        <translation>▨ %1 đang bắt kịp</translation>
-    </message>
-    <message>
         <source>☒ %1 offline</source>
         <translation>☒ %1 ngoại tuyến</translation>
     </message>
@@ -10563,6 +10620,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Planned</source>
         <translation>Dự kiến</translation>
+    </message>
+    <message>
+        <source>▨ %1 out of sync</source>
+        <translation>▨ %1 mất đồng bộ</translation>
     </message>
 </context>
 <context>
@@ -10618,6 +10679,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Show in Applications</source>
         <translation>Xem trong Ứng dụng</translation>
     </message>
+    <message>
+        <source>Unclean election…</source>
+        <translation>Bầu chọn không sạch…</translation>
+    </message>
 </context>
 <context>
     <name>ui::CanvasClientsBuilder</name>
@@ -10632,8 +10697,16 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>trễ %1</translation>
     </message>
     <message>
-        <source>gets no response</source>
-        <translation>không có phản hồi</translation>
+        <source>No response</source>
+        <translation>Không phản hồi</translation>
+    </message>
+    <message>
+        <source>lag about %1</source>
+        <translation>trễ khoảng %1</translation>
+    </message>
+    <message>
+        <source>The rate is the average of the last %1 s.</source>
+        <translation>Tốc độ là trung bình của %1 giây gần nhất.</translation>
     </message>
 </context>
 <context>
@@ -10641,6 +10714,41 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Filter replicas</source>
         <translation>Lọc replica</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CanvasMemberText</name>
+    <message>
+        <source>Idle</source>
+        <translation>Đang nghỉ</translation>
+    </message>
+    <message>
+        <source>Rebalancing</source>
+        <translation>Đang cân bằng lại</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s)</source>
+        <translation>
+            <numerusform>%n partition</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Reads other topics</source>
+        <translation>Đọc topic khác</translation>
+    </message>
+    <message>
+        <source>Joining</source>
+        <translation>Đang tham gia</translation>
+    </message>
+    <message>
+        <source>slow</source>
+        <translation>chậm</translation>
+    </message>
+    <message numerus="yes">
+        <source>Partition(s) %1</source>
+        <translation>
+            <numerusform>Partition %1</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10715,10 +10823,6 @@ Bảng cho biết những việc còn lại.</translation>
             <numerusform>%n replica đang rời đi</numerusform>
         </translation>
     </message>
-    <message>
-        <source>%1 catching up</source>
-        <translation>%1 đang bắt kịp</translation>
-    </message>
     <message numerus="yes">
         <source>%n broker(s)</source>
         <translation>
@@ -10760,6 +10864,14 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Cut off for %1</source>
         <translation>Bị cô lập %1</translation>
+    </message>
+    <message>
+        <source>%1 out of sync</source>
+        <translation>%1 mất đồng bộ</translation>
+    </message>
+    <message>
+        <source>≥ %1 to truncate</source>
+        <translation>≥ %1 sẽ bị cắt</translation>
     </message>
 </context>
 <context>
@@ -11267,6 +11379,18 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Includes internal groups</source>
         <translation>Gồm cả group nội bộ</translation>
     </message>
+    <message>
+        <source>Includes transaction markers</source>
+        <translation>Gồm cả marker giao dịch</translation>
+    </message>
+    <message>
+        <source>Only partitions with a commit</source>
+        <translation>Chỉ các partition đã có commit</translation>
+    </message>
+    <message>
+        <source>A gap means never or unknown</source>
+        <translation>Khoảng trống nghĩa là không bao giờ hoặc không rõ</translation>
+    </message>
 </context>
 <context>
     <name>ui::ChartFaults</name>
@@ -11412,6 +11536,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Shaded: %1</source>
         <translation>Vùng tô màu: %1</translation>
     </message>
+    <message>
+        <source>Never, or not known yet.</source>
+        <translation>Không bao giờ, hoặc chưa rõ.</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClientCard</name>
@@ -11436,6 +11564,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>A triangle on a log marks this group&apos;s committed offset.</source>
         <translation>Hình tam giác trên log đánh dấu offset mà group này đã commit.</translation>
+    </message>
+    <message>
+        <source>Click to see its members.</source>
+        <translation>Nhấp để xem các thành viên.</translation>
     </message>
 </context>
 <context>
@@ -13736,6 +13868,14 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Connect a client…</source>
         <translation>Kết nối client…</translation>
+    </message>
+    <message>
+        <source>Producers</source>
+        <translation>Các producer</translation>
+    </message>
+    <message>
+        <source>Show how the topic&apos;s records are batched, and how they spread over its partitions</source>
+        <translation>Xem bản ghi của topic được gom batch thế nào, và phân bố ra các partition ra sao</translation>
     </message>
 </context>
 <context>
@@ -17551,6 +17691,33 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
+    <name>ui::GroupOverview</name>
+    <message>
+        <source>Who read which partition</source>
+        <translation>Ai đã đọc partition nào</translation>
+    </message>
+    <message>
+        <source>Records in flight</source>
+        <translation>Bản ghi đang xử lý</translation>
+    </message>
+    <message>
+        <source>Redelivered</source>
+        <translation>Được giao lại</translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>Độ trễ</translation>
+    </message>
+    <message>
+        <source>Records read</source>
+        <translation>Bản ghi đã đọc</translation>
+    </message>
+    <message>
+        <source>Records written</source>
+        <translation>Bản ghi đã ghi</translation>
+    </message>
+</context>
+<context>
     <name>ui::GroupPage</name>
     <message>
         <source>Reset offsets…</source>
@@ -17559,10 +17726,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Partitions</source>
         <translation>Partition</translation>
-    </message>
-    <message>
-        <source>assignor %1</source>
-        <translation>assignor %1</translation>
     </message>
     <message>
         <source>This group is not known now.</source>
@@ -17597,18 +17760,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Group %1 chưa bị xóa</translation>
     </message>
     <message>
-        <source>Rebalances</source>
-        <translation>Chia lại</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1, %2</translation>
-    </message>
-    <message>
-        <source>partitions without a commit, not counted: %1</source>
-        <translation>partition chưa commit, không được tính: %1</translation>
-    </message>
-    <message>
         <source>Delete the group and its committed offsets</source>
         <translation>Xóa group và các offset đã commit</translation>
     </message>
@@ -17629,10 +17780,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Các offset đã commit sẽ bị xóa. Consumer dùng lại ID này sẽ bắt đầu theo auto.offset.reset.</translation>
     </message>
     <message>
-        <source>Kafka&apos;s APIs do not report the rebalance history.</source>
-        <translation>API của Kafka không cung cấp lịch sử rebalance.</translation>
-    </message>
-    <message>
         <source>Delete offsets…</source>
         <translation>Xóa offset…</translation>
     </message>
@@ -17651,6 +17798,26 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>More</source>
         <translation>Khác</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>Tổng quan</translation>
+    </message>
+    <message>
+        <source>Time range</source>
+        <translation>Khoảng thời gian</translation>
+    </message>
+    <message>
+        <source>Last 5 minutes</source>
+        <translation>5 phút gần nhất</translation>
+    </message>
+    <message>
+        <source>Last 30 minutes</source>
+        <translation>30 phút gần nhất</translation>
+    </message>
+    <message>
+        <source>Last 6 hours</source>
+        <translation>6 giờ gần nhất</translation>
     </message>
 </context>
 <context>
@@ -17720,6 +17887,59 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>All members have their assignments.</source>
         <translation>Mọi thành viên đã được gán partition.</translation>
+    </message>
+    <message>
+        <source>Its members and offsets have not been read.</source>
+        <translation>Chưa đọc được thành viên và offset của nó.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::GroupPanel</name>
+    <message>
+        <source>Add member</source>
+        <translation>Thêm thành viên</translation>
+    </message>
+    <message>
+        <source>Start another load generator in this group, which then rebalances.</source>
+        <translation>Chạy thêm một bộ tạo tải trong group này; sau đó group sẽ cân bằng lại.</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Chi tiết</translation>
+    </message>
+    <message>
+        <source>Show its lag, and who read which partition.</source>
+        <translation>Xem độ trễ của nó, và ai đã đọc partition nào.</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
+    </message>
+    <message>
+        <source>Members of %1</source>
+        <translation>Thành viên của %1</translation>
+    </message>
+    <message>
+        <source>It has no members.</source>
+        <translation>Nó không có thành viên nào.</translation>
+    </message>
+    <message>
+        <source>Its members are not known.</source>
+        <translation>Chưa biết các thành viên của nó.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n nữa</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, %2 idle</source>
+        <translation>%1, %2 đang nghỉ</translation>
+    </message>
+    <message>
+        <source>Filter members</source>
+        <translation>Lọc thành viên</translation>
     </message>
 </context>
 <context>
@@ -17812,10 +18032,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Phân công</translation>
     </message>
     <message>
-        <source>Time lag</source>
-        <translation>Trễ thời gian</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>không</translation>
     </message>
@@ -17848,12 +18064,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Offset đã commit vượt quá cuối log.</translation>
     </message>
     <message>
-        <source>Lag by topic</source>
-        <translation>Độ trễ theo topic</translation>
-    </message>
-    <message>
-        <source>Show in Dashboards</source>
-        <translation>Xem trong Bảng theo dõi</translation>
+        <source>Next record&apos;s age</source>
+        <translation>Tuổi của bản ghi kế tiếp</translation>
     </message>
 </context>
 <context>
@@ -17976,14 +18188,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Các node đang lần lượt khởi động lại.</translation>
     </message>
     <message>
-        <source>Writes continue, but one more failure could stop them.</source>
-        <translation>Vẫn ghi được, nhưng thêm một sự cố có thể làm ngừng ghi.</translation>
-    </message>
-    <message>
-        <source>Writes continue.</source>
-        <translation>Vẫn ghi được.</translation>
-    </message>
-    <message>
         <source>Some data cannot be read from the cluster, so problems may be missing.</source>
         <translation>Không đọc được một số dữ liệu từ cluster, nên có thể còn vấn đề chưa được liệt kê.</translation>
     </message>
@@ -18020,6 +18224,18 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>
             <numerusform>%1 (và %n sự cố tương tự)</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 gets no response.</source>
+        <translation>%1 không nhận được phản hồi.</translation>
+    </message>
+    <message>
+        <source>The brokers accept writes, but one more failure could stop that.</source>
+        <translation>Các broker vẫn nhận ghi, nhưng thêm một sự cố có thể làm ngừng việc đó.</translation>
+    </message>
+    <message>
+        <source>The brokers accept writes.</source>
+        <translation>Các broker vẫn nhận ghi.</translation>
     </message>
 </context>
 <context>
@@ -19663,6 +19879,22 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>The load generator is still running. Stop or kill it first.</source>
         <translation>Bộ tạo tải vẫn đang chạy. Hãy dừng hoặc buộc dừng trước.</translation>
     </message>
+    <message>
+        <source>Slow down</source>
+        <translation>Làm chậm</translation>
+    </message>
+    <message>
+        <source>Full speed</source>
+        <translation>Hết tốc độ</translation>
+    </message>
+    <message>
+        <source>It has no processing time.</source>
+        <translation>Nó không có thời gian xử lý.</translation>
+    </message>
+    <message>
+        <source>Add member</source>
+        <translation>Thêm thành viên</translation>
+    </message>
 </context>
 <context>
     <name>ui::LoadGeneratorsPage</name>
@@ -19853,8 +20085,16 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
 <context>
     <name>ui::LogPainting</name>
     <message>
-        <source>offset %1</source>
-        <translation>offset %1</translation>
+        <source>high watermark %1</source>
+        <translation>high watermark %1</translation>
+    </message>
+    <message>
+        <source>HW %1</source>
+        <translation>HW %1</translation>
+    </message>
+    <message>
+        <source>%1 · %2 beyond</source>
+        <translation>%1 · %2 vượt quá</translation>
     </message>
 </context>
 <context>
@@ -20406,6 +20646,41 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Click or drag to narrow the time</source>
         <translation>Nhấp hoặc kéo để thu hẹp khoảng thời gian</translation>
+    </message>
+</context>
+<context>
+    <name>ui::MemberCard</name>
+    <message>
+        <source>Stop</source>
+        <translation>Dừng</translation>
+    </message>
+    <message>
+        <source>Commit and leave the group, which then rebalances.</source>
+        <translation>Commit rồi rời group; sau đó group sẽ cân bằng lại.</translation>
+    </message>
+    <message>
+        <source>Change the time that it takes for each record. It keeps its partitions.</source>
+        <translation>Đổi thời gian xử lý mỗi bản ghi. Nó vẫn giữ các partition của mình.</translation>
+    </message>
+    <message>
+        <source>Member %1</source>
+        <translation>Thành viên %1</translation>
+    </message>
+    <message>
+        <source>Stop %1</source>
+        <translation>Dừng %1</translation>
+    </message>
+    <message>
+        <source>It has no partition, and takes over when another member leaves.</source>
+        <translation>Nó không có partition nào, và sẽ tiếp quản khi một thành viên khác rời đi.</translation>
+    </message>
+    <message>
+        <source>Full speed</source>
+        <translation>Hết tốc độ</translation>
+    </message>
+    <message>
+        <source>Slow down</source>
+        <translation>Làm chậm</translation>
     </message>
 </context>
 <context>
@@ -22123,12 +22398,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>▲ %1 has committed</source>
         <translation>▲ %1 đã commit</translation>
     </message>
-    <message numerus="yes">
-        <source>Broker %1 has %2 record(s) that the leader lacks. It will truncate its log when it returns.</source>
-        <translation>
-            <numerusform>Broker %1 có %2 bản ghi mà leader không có. Nó sẽ cắt bớt log khi trở lại.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>What happened</source>
         <translation>Diễn biến</translation>
@@ -22152,6 +22421,20 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>The cluster does not report this partition.</source>
         <translation>Cluster không báo cáo partition này.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Broker %1 has at least %2 record(s) that the leader lacks. When it returns, it truncates them, and any writes that reach it before it learns of the new leader.</source>
+        <translation>
+            <numerusform>Broker %1 có ít nhất %2 bản ghi mà leader không có. Khi trở lại, nó sẽ cắt bỏ chúng, cùng mọi lần ghi đến được nó trước khi nó biết về leader mới.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Broker %1 was the leader, and may have records that the new leader lacks. It will truncate them when it returns.</source>
+        <translation>Broker %1 từng là leader, và có thể có bản ghi mà leader mới không có. Nó sẽ cắt bỏ chúng khi trở lại.</translation>
+    </message>
+    <message>
+        <source>Unclean election…</source>
+        <translation>Bầu chọn không sạch…</translation>
     </message>
 </context>
 <context>
@@ -22345,10 +22628,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>The earliest offset that is still retained.</source>
         <translation>Offset sớm nhất còn được lưu giữ.</translation>
     </message>
-    <message>
-        <source>In assignment order. ★ preferred leader; filled: leader; outlined: in sync; hatched: catching up; dashed ✕: offline. The colour shows the AZ</source>
-        <translation>Theo thứ tự phân công. ★ leader ưu tiên; tô đặc: leader; viền: đồng bộ; gạch chéo: đang bắt kịp; nét đứt ✕: ngoại tuyến. Màu cho biết AZ</translation>
-    </message>
     <message numerus="yes">
         <source>%1 byte(s) on the leader, %2 in the remote store</source>
         <translation>
@@ -22364,6 +22643,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Leader size</source>
         <translation>Cỡ trên leader</translation>
+    </message>
+    <message>
+        <source>In assignment order. ★ preferred leader; filled: leader; outlined: in sync; hatched: out of sync; dashed ✕: offline. The colour shows the AZ</source>
+        <translation>Theo thứ tự phân công. ★ leader ưu tiên; tô đặc: leader; viền: đồng bộ; gạch chéo: mất đồng bộ; nét đứt ✕: ngoại tuyến. Màu cho biết AZ</translation>
     </message>
 </context>
 <context>
@@ -24657,6 +24940,89 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::ProducerPage</name>
+    <message>
+        <source>Spread over the partitions</source>
+        <translation>Phân bố trên các partition</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>Bản ghi</translation>
+    </message>
+    <message>
+        <source>Share</source>
+        <translation>Tỷ lệ</translation>
+    </message>
+    <message>
+        <source>Of the largest</source>
+        <translation>So với lớn nhất</translation>
+    </message>
+    <message>
+        <source>Rate</source>
+        <translation>Tốc độ</translation>
+    </message>
+    <message>
+        <source>Records per batch</source>
+        <translation>Bản ghi mỗi batch</translation>
+    </message>
+    <message>
+        <source>Compression</source>
+        <translation>Nén</translation>
+    </message>
+    <message>
+        <source>Retries</source>
+        <translation>Số lần thử lại</translation>
+    </message>
+    <message>
+        <source>Latency, p99</source>
+        <translation>Độ trễ, p99</translation>
+    </message>
+    <message>
+        <source>No records have arrived yet</source>
+        <translation>Chưa có bản ghi nào đến</translation>
+    </message>
+    <message>
+        <source>It has not produced in the last five minutes.</source>
+        <translation>Nó không ghi gì trong năm phút qua.</translation>
+    </message>
+    <message>
+        <source>All of its producers together, from its newest batches and from the records that have arrived since you opened this page.</source>
+        <translation>Tất cả producer của nó gộp lại, tính từ các batch mới nhất và các bản ghi đến kể từ khi bạn mở trang này.</translation>
+    </message>
+    <message>
+        <source>Its batches cannot be read: %1</source>
+        <translation>Không đọc được các batch của nó: %1</translation>
+    </message>
+    <message>
+        <source>A stored batch does not tell.</source>
+        <translation>Batch đã lưu không cho biết điều này.</translation>
+    </message>
+    <message>
+        <source>median %1</source>
+        <translation>trung vị %1</translation>
+    </message>
+    <message>
+        <source>It follows from linger.ms, batch.size and the rate of each partition.</source>
+        <translation>Con số này do linger.ms, batch.size và tốc độ của từng partition quyết định.</translation>
+    </message>
+    <message>
+        <source>Batches that a broker refused with a retriable error or had already, in the last 15 to 30 seconds of writing</source>
+        <translation>Các batch mà broker từ chối bằng lỗi có thể thử lại hoặc đã có sẵn, trong 15 đến 30 giây ghi gần nhất</translation>
+    </message>
+    <message>
+        <source>From the broker&apos;s reading of a request to its response. The client&apos;s own waiting is not included.</source>
+        <translation>Từ lúc broker đọc yêu cầu đến lúc phản hồi. Không tính thời gian chờ của chính client.</translation>
+    </message>
+    <message>
+        <source>Producer</source>
+        <translation>Producer</translation>
+    </message>
+</context>
+<context>
     <name>ui::ProfileText</name>
     <message>
         <source>%1 types since %2</source>
@@ -25372,69 +25738,72 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
-    <name>ui::RebalanceDiagram</name>
+    <name>ui::RebalanceInspector</name>
     <message>
-        <source>Member</source>
-        <translation>Thành viên</translation>
+        <source>none</source>
+        <translation>không</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s), %1</source>
+        <translation>
+            <numerusform>%n partition, %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s), up to %1</source>
+        <translation>
+            <numerusform>%n partition, tối đa %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s)</source>
+        <translation>
+            <numerusform>%n partition</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>at most %1 record(s)</source>
+        <translation>
+            <numerusform>tối đa %1 bản ghi</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Before (dashed: revoked)</source>
-        <translation>Trước (nét đứt: bị thu hồi)</translation>
+        <source>An external cluster tells only who has which partition now, so pauses are not known, and a member that timed out has just left.</source>
+        <translation>Cluster bên ngoài chỉ cho biết hiện ai giữ partition nào, nên không rõ thời gian tạm dừng, và thành viên hết thời gian chờ chỉ được ghi là đã rời đi.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) paused without moving. A cooperative assignor or group.protocol=consumer pauses only those that move.</source>
+        <translation>
+            <numerusform>%n partition tạm dừng mà không di chuyển. Assignor kiểu cooperative hoặc group.protocol=consumer chỉ tạm dừng những partition di chuyển.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>After (filled: assigned)</source>
-        <translation>Sau (tô đặc: được gán)</translation>
-    </message>
-</context>
-<context>
-    <name>ui::RebalancesTab</name>
-    <message>
-        <source>Time</source>
-        <translation>Thời gian</translation>
+        <source>Replay on the canvas</source>
+        <translation>Phát lại trên sơ đồ</translation>
     </message>
     <message>
-        <source>Members</source>
-        <translation>Thành viên</translation>
+        <source>Read again counts what the brokers sent twice. That includes the records that a client had fetched ahead, and dropped without processing them.</source>
+        <translation>Đọc lại đếm những gì broker đã gửi hai lần. Trong đó có cả các bản ghi mà client đã lấy trước rồi bỏ đi khi chưa xử lý.</translation>
     </message>
     <message>
-        <source>Pause</source>
-        <translation>Khoảng dừng</translation>
+        <source>Rebalance at %1</source>
+        <translation>Rebalance lúc %1</translation>
     </message>
     <message>
-        <source>Rebalances</source>
-        <translation>Chia lại</translation>
+        <source>Assignor</source>
+        <translation>Assignor</translation>
     </message>
     <message>
-        <source>generation %1</source>
-        <translation>thế hệ %1</translation>
+        <source>Paused</source>
+        <translation>Tạm dừng</translation>
     </message>
     <message>
-        <source>coordinator broker %1</source>
-        <translation>coordinator broker %1</translation>
+        <source>Moved</source>
+        <translation>Đã chuyển</translation>
     </message>
     <message>
-        <source>assignor %1</source>
-        <translation>assignor %1</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>Lý do</translation>
-    </message>
-    <message>
-        <source>No rebalances yet</source>
-        <translation>Chưa có lần tái cân bằng nào</translation>
-    </message>
-    <message>
-        <source>When a consumer joins or leaves, this tab shows the reason, the new assignments and how long the rebalance took.</source>
-        <translation>Khi một consumer tham gia hoặc rời đi, thẻ này cho biết lý do, phân công mới và thời gian tái cân bằng.</translation>
-    </message>
-    <message>
-        <source>Members discover the new coordinator and keep their partitions. A member that sends no heartbeat within its session timeout is removed.</source>
-        <translation>Các thành viên tìm ra coordinator mới và giữ partition của mình. Thành viên không gửi heartbeat trong thời hạn phiên sẽ bị loại.</translation>
-    </message>
-    <message>
-        <source>The pause lasts from the first trigger until all assignments were ready. With cooperative assignors, members keep consuming the partitions that they retain.</source>
-        <translation>Khoảng dừng tính từ tác nhân đầu tiên đến khi mọi phân công sẵn sàng. Với assignor kiểu cooperative, thành viên vẫn đọc các partition được giữ lại.</translation>
+        <source>Read again</source>
+        <translation>Đọc lại</translation>
     </message>
 </context>
 <context>
@@ -26677,6 +27046,22 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>%1, so the controller fenced the broker</source>
         <translation>%1, nên controller đã cách ly broker</translation>
     </message>
+    <message numerus="yes">
+        <source>%n rebalance(s)</source>
+        <translation>
+            <numerusform>%n lần cân bằng lại</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rebalance of %1</source>
+        <translation>%1 cân bằng lại</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (and %n more rebalance(s))</source>
+        <translation>
+            <numerusform>%1 (và %n lần cân bằng lại khác)</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::ReplicaChangeDialog</name>
@@ -26732,10 +27117,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>đồng bộ</translation>
     </message>
     <message>
-        <source>catching up</source>
-        <translation>đang đuổi theo</translation>
-    </message>
-    <message>
         <source>offline</source>
         <translation>ngoại tuyến</translation>
     </message>
@@ -26781,6 +27162,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
             <numerusform>chậm %1 bản ghi</numerusform>
         </translation>
     </message>
+    <message>
+        <source>out of sync</source>
+        <translation>mất đồng bộ</translation>
+    </message>
 </context>
 <context>
     <name>ui::ReplicaDrag</name>
@@ -26824,16 +27209,20 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>offset cuối log được biết gần nhất %1</translation>
     </message>
     <message>
-        <source>%1 to be truncated</source>
-        <translation>%1 sẽ bị cắt</translation>
-    </message>
-    <message>
         <source>high watermark %1</source>
         <translation>high watermark %1</translation>
     </message>
     <message>
         <source>committed offset %1</source>
         <translation>offset đã commit %1</translation>
+    </message>
+    <message>
+        <source>at least %1 to be truncated</source>
+        <translation>ít nhất %1 sẽ bị cắt</translation>
+    </message>
+    <message>
+        <source>%1 beyond it</source>
+        <translation>%1 vượt quá mức đó</translation>
     </message>
 </context>
 <context>
@@ -32889,26 +33278,44 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
-    <name>ui::TrendDelegate</name>
+    <name>ui::UncleanElection</name>
     <message>
-        <source>Steady for %1</source>
-        <translation>Ổn định trong %1</translation>
+        <source>The records that it lacks would be lost. Their number is not known.</source>
+        <translation>Các bản ghi mà nó thiếu sẽ bị mất. Chưa biết số lượng.</translation>
     </message>
     <message>
-        <source>Not enough data yet.</source>
-        <translation>Chưa đủ dữ liệu.</translation>
+        <source>Any record written since the leader&apos;s last report would be lost.</source>
+        <translation>Mọi bản ghi được ghi sau báo cáo cuối của leader sẽ bị mất.</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 đến %2</translation>
     </message>
     <message numerus="yes">
-        <source>+%1 record(s) in %2</source>
+        <source>It lacked %1 record(s) at the leader&apos;s last report. They would be lost, even if they were acknowledged, and so would any later ones.</source>
         <translation>
-            <numerusform>+%1 bản ghi trong %2</numerusform>
+            <numerusform>Theo báo cáo cuối của leader, nó thiếu %1 bản ghi. Chúng sẽ bị mất dù đã được xác nhận, và mọi bản ghi sau đó cũng vậy.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>−%1 record(s) in %2</source>
-        <translation>
-            <numerusform>−%1 bản ghi trong %2</numerusform>
-        </translation>
+    <message>
+        <source>An unclean election makes broker %1 the leader.</source>
+        <translation>Bầu chọn không sạch sẽ đưa broker %1 lên làm leader.</translation>
+    </message>
+    <message>
+        <source>An unclean election makes one of brokers %1 the leader.</source>
+        <translation>Bầu chọn không sạch sẽ đưa một trong các broker %1 lên làm leader.</translation>
+    </message>
+    <message>
+        <source>Run an unclean election in %1?</source>
+        <translation>Chạy bầu chọn không sạch trong %1?</translation>
+    </message>
+    <message>
+        <source>To lose nothing, bring back the broker that led it last.</source>
+        <translation>Để không mất gì, hãy khôi phục broker làm leader gần nhất của nó.</translation>
+    </message>
+    <message>
+        <source>Elect and lose records</source>
+        <translation>Bầu chọn và chịu mất bản ghi</translation>
     </message>
 </context>
 <context>

@@ -110,9 +110,10 @@ void AssignmentHistory::add_handovers(const GroupRebalanced& event, std::int64_t
 
             // In a second round, the partition has been waiting since the first.
             const std::int64_t assigned_ms = start_ms + *handover.assigned_ms;
-            if (rebalance.pauses_ms && (handover.released_ms || rebalance.moved.contains(key)))
+            if (rebalance.pauses_ms && (handover.released_ms || rebalance.moved.contains(key))) {
                 (*rebalance.pauses_ms)[key] +=
                     std::max<std::int64_t>(0, assigned_ms - partitions_[key].back().from_ms);
+            }
             assign(key, {assigned_ms, index_of({part->member, part->client_id, part->instance})});
         });
     }

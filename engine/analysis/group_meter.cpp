@@ -159,10 +159,10 @@ void GroupMeter::count_advance(Place& place, const GroupOffset& commit, const Lo
     const std::int64_t start = start_ == Start::beginning ? log.start : *place.first_end;
     const std::int64_t before = place.commit ? place.commit->offset : start;
     Reader& reader = readers_[place.reader];
-    if (commit.offset >= before)
+    if (commit.offset >= before) {
         reader.records += std::max(0.0, static_cast<double>(commit.offset) -
                                             static_cast<double>(std::max(before, log.start)));
-    else
+    } else
         reader = Reader(); // It was rewound.
 }
 
@@ -267,9 +267,10 @@ void GroupMeter::infer_start(const Backlog& backlog, const GroupProgress& progre
 bool GroupMeter::is_current(const Backlog& backlog, const Rates& rates) const {
     constexpr std::int64_t max_commit_interval_ms = 60'000;
     std::int64_t grace_ms = commit_wait_ms;
-    for (const Reader& reader : readers_)
+    for (const Reader& reader : readers_) {
         grace_ms =
             std::max(grace_ms, std::min(reader.commits.interval_ms().value_or(0), max_commit_interval_ms));
+    }
     grace_ms += 2 * max_delay_ms_;
 
     const double records = backlog.unread - backlog.markers;

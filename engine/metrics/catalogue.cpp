@@ -126,6 +126,16 @@ std::vector<Metric> enhanced_monitoring_metrics() {
         {"EstimatedTimeLag", per_topic_per_partition, partition, seconds,
          "Estimated time to drain the partition's lag, at the rate of its last commits. "
          "Absent until a rate is known."},
+    };
+}
+
+/// MSK does not have these.
+std::vector<Metric> riparium_metrics() {
+    using enum Unit;
+    using enum Subject;
+    using enum api::MetricLevel;
+
+    return {
         {"ActiveBrokerCount", riparium, cluster, count, "Brokers that are online and report metrics."},
         {"InactiveBrokerCount", riparium, cluster, count, "Brokers that are offline or report no metrics."},
         {"ProduceTotalTimeMsP50", riparium, broker, milliseconds, "Median total time of Produce requests."},
@@ -227,6 +237,7 @@ std::span<const Metric> catalogue() {
     static const std::vector<Metric> table = [] {
         std::vector<Metric> all = default_metrics();
         std::ranges::copy(enhanced_monitoring_metrics(), std::back_inserter(all));
+        std::ranges::copy(riparium_metrics(), std::back_inserter(all));
         std::ranges::copy(tiered_storage_metrics(), std::back_inserter(all));
         add_non_local_metrics(all);
 

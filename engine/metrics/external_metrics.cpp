@@ -119,6 +119,14 @@ void add_cluster_points(const api::RowStore& rows, std::vector<api::Point>& poin
     points.push_back({{"OfflinePartitionsCount"}, static_cast<double>(offline)});
 }
 
+/// A replica that is being added holds only what it has copied.
+double replica_size(const api::PartitionRow& row, std::int32_t broker) {
+    if (!std::ranges::contains(row.adding, broker)) return static_cast<double>(row.size);
+
+    const auto copy = std::ranges::find(row.copies, broker, &api::ReplicaCopy::broker);
+    return copy == row.copies.end() ? 0 : static_cast<double>(copy->bytes);
+}
+
 /// As on MSK, a broker that is down has no points.
 void add_broker_points(const api::RowStore& rows, KnownValues known, const ScrapedSeries& scraped,
                        std::vector<api::Point>& points) {
@@ -132,7 +140,7 @@ void add_broker_points(const api::RowStore& rows, KnownValues known, const Scrap
         for (const std::int32_t id : row.replicas) {
             Counts& replica = counts[id];
             ++replica.replicas;
-            replica.size += static_cast<double>(row.size);
+            replica.size += replica_size(row, id);
         }
 
         Counts& leader = counts[row.leader];
@@ -208,7 +216,7 @@ public:
                     add(topic.name, "BytesInPerSec", broker_dimension(row.leader), row.bytes_in_rate);
                 for (const std::int32_t id : row.replicas) {
                     if (known.sizes && !row.size_unknown && is_broker_up(rows, id))
-                        add(topic.name, "LogSizeBytes", broker_dimension(id), static_cast<double>(row.size));
+                        add(topic.name, "LogSizeBytes", broker_dimension(id), replica_size(row, id));
                 }
             }
         }

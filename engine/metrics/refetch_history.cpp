@@ -34,9 +34,13 @@ void RefetchHistory::tick(const std::vector<api::GroupRow>& groups, const Groups
         }
 
         Group& group = groups_[ids.front()];
-        for (const auto& [topic, flow] : flows)
-            for (const auto& [partition, ranges] : flow.ranges)
-                for (const FetchedRange& range : ranges) fetches.push_back({&group, &topic, &range});
+        for (const auto& [topic, flow] : flows) {
+            for (const auto& [partition, ranges] : flow.ranges) {
+                for (const FetchedRange& range : ranges) {
+                    fetches.push_back({&group, &topic, &range});
+                }
+            }
+        }
     }
 
     // The last fetch of one member and the first of the next can be in the same second.

@@ -48,6 +48,9 @@ void ScriptedSession::control_scripted_generator(const api::ControlLoadGenerator
     case LoadGeneratorAction::kill:
         row.state = LoadGeneratorState::killed;
         break;
+    case LoadGeneratorAction::set_delay:
+        std::get<api::ConsumerPlan>(row.plan).delay_ms = command.delay_ms;
+        break;
     case LoadGeneratorAction::forget:
         feed_.remove(api::LoadGeneratorKey{command.id});
         generators_.erase(found);

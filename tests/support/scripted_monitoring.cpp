@@ -112,6 +112,39 @@ std::vector<api::Client> unhealthy_clients(std::int64_t now_ms) {
     return {reports, shop, workers};
 }
 
+api::ClientsResponse usual_clients(std::int64_t now_ms) {
+    using enum api::ClientFinding::Kind;
+    api::ClientsResponse result{{{{"billing", "apache-kafka-java", "3.9.0", "SASL_SSL", "User:billing"},
+                                  "b",
+                                  {1, 2, 3},
+                                  6,
+                                  now_ms,
+                                  48,
+                                  0,
+                                  2.7e7},
+                                 {sample_produce_exchange(1, 0).client,
+                                  {},
+                                  {1, 2, 3},
+                                  3,
+                                  now_ms,
+                                  1204,
+                                  4e5,
+                                  0,
+                                  390,
+                                  {{no_acks_all, {}, 1}, {tiny_batches, {}, 332}}}}};
+    result.clients[1].producer = {.records = 9960,
+                                  .batches = 9960,
+                                  .bytes = 4'103'520,
+                                  .record_rate = 332,
+                                  .compression = {api::Compression::none},
+                                  .acks = 1,
+                                  .retries = 0,
+                                  .latency_p50_us = 290,
+                                  .latency_p99_us = 1400,
+                                  .partition_records = {{"orders", {5100, 990, 1010, 920, 980, 960}}}};
+    return result;
+}
+
 } // namespace
 
 api::ResponseBody ScriptedSession::watch(const api::Command& command) {
@@ -180,35 +213,7 @@ api::ResponseBody ScriptedSession::watch(const api::Command& command) {
     }
     if (!command.is<api::DescribeClients>()) return api::Done{};
 
-    using enum api::ClientFinding::Kind;
-    api::ClientsResponse result{{{{"billing", "apache-kafka-java", "3.9.0", "SASL_SSL", "User:billing"},
-                                  "b",
-                                  {1, 2, 3},
-                                  6,
-                                  now_ms(),
-                                  48,
-                                  0,
-                                  2.7e7},
-                                 {sample_produce_exchange(1, 0).client,
-                                  {},
-                                  {1, 2, 3},
-                                  3,
-                                  now_ms(),
-                                  1204,
-                                  4e5,
-                                  0,
-                                  390,
-                                  {{no_acks_all, {}, 1}, {tiny_batches, {}, 332}}}}};
-    result.clients[1].producer = {.records = 9960,
-                                  .batches = 9960,
-                                  .bytes = 4'103'520,
-                                  .record_rate = 332,
-                                  .compression = {api::Compression::none},
-                                  .acks = 1,
-                                  .retries = 0,
-                                  .latency_p50_us = 290,
-                                  .latency_p99_us = 1400,
-                                  .partition_records = {{"orders", {5100, 990, 1010, 920, 980, 960}}}};
+    api::ClientsResponse result = usual_clients(now_ms());
     if (topics_.contains("restricted"))
         std::ranges::copy(unhealthy_clients(now_ms()), std::back_inserter(result.clients));
     return result;

@@ -188,7 +188,7 @@ private slots:
             reference_->cluster().go(u"groups"_s);
             QTRY_COMPARE(cell(group, u"Lag"_s), lagOf(group));
 
-            reference_->cluster().go(u"group"_s, {group});
+            reference_->cluster().go(u"group"_s, {group, u"partitions"_s});
             QTRY_COMPARE(total(u"Committed"_s), count(group, "consumed"));
             QTRY_COMPARE(total(u"End"_s), acknowledged(topicOf(group)));
             QTRY_COMPARE(total(u"Lag"_s), lagOf(group));

@@ -3,6 +3,7 @@
 #include "ui/applications/groups/group_panes.h"
 #include "ui/applications/list/applications_page.h"
 #include "ui/applications/load_generators/load_generator_panes.h"
+#include "ui/applications/producers/producer_page.h"
 #include "ui/applications/quotas/quota_panes.h"
 #include "ui/applications/transactions/transaction_panes.h"
 #include "ui/aws/msk/msk_panes.h"
@@ -60,6 +61,7 @@ void addStandardPanes(PaneRegistry& registry) {
     addMonitoringPanes(registry);
     addTimelinePanes(registry);
     addApplicationPanes(registry);
+    addProducerPane(registry);
 
     addMskPanes(registry);
     addPipelinePanes(registry);

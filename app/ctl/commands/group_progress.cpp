@@ -52,11 +52,12 @@ public:
         const bool has_only_new_records =
             outlook.next_record_age_ms.value_or(INT64_MAX) < api::commit_wait_ms;
         api::GroupProgress& progress = outlook.progress;
-        if (progress.state == api::GroupState::behind && has_only_new_records)
+        if (progress.state == api::GroupState::behind && has_only_new_records) {
             progress = {.id = progress.id,
                         .state = api::GroupState::current,
                         .lag = progress.lag,
                         .catch_up_seconds = 0};
+        }
     }
 
     bool needs_time() const {
@@ -168,9 +169,10 @@ std::string outlook_text(const GroupOutlook& outlook) {
 
     const api::Description text = api::group_progress_text(progress, outlook.next_record_age_ms);
     std::string lines = fmt::format("{}. {}", text.title.english(), text.detail.english());
-    if (progress.read_rate > 0 && progress.write_rate)
+    if (progress.read_rate > 0 && progress.write_rate) {
         lines += fmt::format(" Records per second: {:.1f} read, {:.1f} written.", *progress.read_rate,
                              *progress.write_rate);
+    }
     if (progress.advice) lines += ' ' + api::advice_text(*progress.advice).english();
     return printable(lines) + '\n';
 }

@@ -379,7 +379,7 @@ void top(const Invocation& call) {
         page += pivot({"TOPIC", "IN B/S", "RECORDS/S", "OUT B/S", "BYTES ON DISK"}, latest.points, topic,
                       {"BytesInPerSec", "MessagesInPerSec", "BytesOutPerSec", "LogSizeBytes"}, max_rows);
         page += pivot({"GROUP", "LAG", "WORST PARTITION", "SECONDS TO CATCH UP"}, latest.points, group,
-                      {"SumOffsetLag", "MaxOffsetLag", "GroupCatchUpTime"}, max_rows);
+                      {"GroupLag", "MaxOffsetLag", "GroupCatchUpTime"}, max_rows);
         page += external ? external_footer(*external) : clients_table(response.clients, max_rows);
         if (!live) return print(page);
         const int columns = screen ? screen->columns : 0;
@@ -409,9 +409,10 @@ void clients(const Invocation& call) {
             advice +=
                 printable(api::client_title(it.name).english() + ": " + health_cause_text(it.health)) + '\n';
         }
-        for (const api::ClientFinding& finding : it.findings)
+        for (const api::ClientFinding& finding : it.findings) {
             findings[base::name_of_enum(client_finding_names, finding.kind)] =
                 api::advice_text(finding).english();
+        }
         if (!it.findings.empty()) {
             advice += printable(api::client_title(it.name).english() + ": " +
                                 api::advice_text(it.findings.front()).english()) +

@@ -196,14 +196,13 @@ Text advice_text(const ClientFinding& finding) {
         return Text("It uses %1 version %2, which predates Kafka 2.1. Update the client library.",
                     finding.subject, amount);
     case ClientFinding::Kind::tiny_batches:
-        return Text(
-            "Every batch holds one record, %1 times a second. Raise linger.ms, and do not wait for each "
-            "record, to get fewer requests and better compression.",
-            amount);
+        return Text("Every batch holds one record (%1/s). Raise linger.ms, and do not wait for each "
+                    "record, to get fewer requests and better compression.",
+                    amount);
     case ClientFinding::Kind::rebalance_storm:
         break;
     }
-    return Text("Group %1 rebalanced %2 times in a minute. See the causes on its page, and check "
+    return Text("Group %1 keeps rebalancing (%2/min). See the causes on its page, and check "
                 "max.poll.interval.ms and group.instance.id.",
                 finding.subject, amount);
 }

@@ -15,7 +15,7 @@ namespace monitoring {
 class SeriesStore {
 public:
     struct Limits {
-        std::size_t series = 10'000;    ///< Maximum number of concurrent series.
+        std::size_t series = 15'000;    ///< Maximum number of concurrent series.
         std::int64_t bytes = 256 << 20; ///< File size limit. Beyond it, old data is deleted early.
     };
 

@@ -47,9 +47,10 @@ void ClusterStateAggregator::apply_report(const node::GroupReport& report) {
         if (entry.committed >= 0)
             row.offsets.push_back({entry.topic, entry.partition, entry.committed, entry.leader_epoch});
 
-        if (entry.member >= 0)
+        if (entry.member >= 0) {
             row.assignments[static_cast<std::size_t>(entry.member)].partitions.push_back(
                 {entry.topic, entry.partition});
+        }
     }
     check_commits(row);
 

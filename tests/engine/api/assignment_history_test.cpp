@@ -41,8 +41,8 @@ private slots:
         QCOMPARE(readers_of(history, 0), "0:a 12900:- 13000:a");
         QCOMPARE(readers_of(history, 1), "0:b 4000:- 13000:a");
         const auto& rebalance = history.rebalances().at(0);
-        QVERIFY(rebalance.moved == (std::set<api::PartitionKey>{{"t", 1}}));
-        QVERIFY(rebalance.pauses_ms == (Pauses{{{"t", 0}, 100}, {{"t", 1}, 9000}}));
+        QCOMPARE(rebalance.moved, (std::set<api::PartitionKey>{{"t", 1}}));
+        QCOMPARE(rebalance.pauses_ms, (Pauses{{{"t", 0}, 100}, {{"t", 1}, 9000}}));
     }
     void both_rounds_of_a_cooperative_rebalance_are_one() {
         api::AssignmentHistory history;
@@ -61,7 +61,7 @@ private slots:
         QCOMPARE(readers_of(history, 1), "0:a 5000:- 8000:b");
         QCOMPARE(history.rebalances().size(), 1U);
         QCOMPARE(history.rebalances()[0].event.members.at(0).member, "b");
-        QVERIFY(history.rebalances()[0].pauses_ms == (Pauses{{{"t", 1}, 3000}}));
+        QCOMPARE(history.rebalances()[0].pauses_ms, (Pauses{{{"t", 1}, 3000}}));
     }
     void a_static_member_that_restarts_has_moved_nothing() {
         api::RebalanceParticipant before = participant("a-1", Cause::joined, {}, {0});

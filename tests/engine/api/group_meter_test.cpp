@@ -50,9 +50,11 @@ struct SimulatedGroup {
 
     void observe() {
         row.offsets.clear();
-        for (std::size_t index = 0; index < commits.size(); ++index)
-            if (commits[index])
+        for (std::size_t index = 0; index < commits.size(); ++index) {
+            if (commits[index]) {
                 row.offsets.push_back({"orders", static_cast<std::int32_t>(index), *commits[index]});
+            }
+        }
         row.observed_ms = now_ms;
 
         const auto logs = [this](const api::PartitionKey& key) {
@@ -125,11 +127,11 @@ private slots:
                 QVERIFY(!progress.write_rate || is_within(progress.write_rate, group.write_rate, 0.1));
                 QVERIFY(!progress.catch_up_seconds ||
                         is_within(progress.catch_up_seconds, group.unread() / net, 0.1));
-                QVERIFY(progress.state != State::catching_up || net > 0);
-                QVERIFY(progress.state != State::falling_behind || net < 0);
+                if (progress.state == State::catching_up) QCOMPARE_GT(net, 0);
+                if (progress.state == State::falling_behind) QCOMPARE_LT(net, 0);
             }
-            QVERIFY(net < 0.2 * read_rate || progress.catch_up_seconds);
-            QVERIFY(net > -0.05 * read_rate || progress.never_catches_up);
+            if (net >= 0.2 * read_rate) QVERIFY(progress.catch_up_seconds);
+            if (net <= -0.05 * read_rate) QVERIFY(progress.never_catches_up);
         }
     }
     void the_lag_between_two_commits_is_current() {
@@ -202,7 +204,8 @@ private slots:
         QCOMPARE(group.run(20).state, State::current);
         group.offline_partition = 1;
         QCOMPARE(group.run(1).state, State::unknown);
-        QVERIFY(!group.progress.lag && !group.progress.catch_up_seconds);
+        QVERIFY(!group.progress.lag);
+        QVERIFY(!group.progress.catch_up_seconds);
     }
     void a_hot_partition_is_named_instead_of_advising_more_members() {
         SimulatedGroup group(3, 10, 1);

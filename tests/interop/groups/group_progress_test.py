@@ -28,7 +28,9 @@ class Workload:
             thread.start()
 
     def consume(self):
-        consumer = confluent_kafka.Consumer({**self.settings, 'group.id': 'billing', 'auto.offset.reset': 'earliest'})
+        consumer = confluent_kafka.Consumer(
+            {**self.settings, 'group.id': 'billing', 'auto.offset.reset': 'earliest'}
+        )
         consumer.subscribe(['orders'])
         began = None
         while not self.ending.is_set():
@@ -39,7 +41,9 @@ class Workload:
         consumer.close()
 
     def produce(self):
-        producer = confluent_kafka.Producer({**self.settings, 'client.id': 'shop', 'acks': 1, 'compression.type': 'gzip'})
+        producer = confluent_kafka.Producer(
+            {**self.settings, 'client.id': 'shop', 'acks': 1, 'compression.type': 'gzip'}
+        )
         began = time.monotonic()
         while not self.ending.is_set():
             partition = 0 if self.written.total() % 20 else 1
@@ -67,7 +71,9 @@ class GroupProgress(unittest.TestCase):
         return json.loads(self.server.ctl('group', 'describe', 'billing', '-o', 'json'))[0]
 
     def external(self):
-        return json.loads(ripariumctl('group', 'describe', 'billing', '-o', 'json', '-b', self.server.bootstrap))[0]
+        return json.loads(
+            ripariumctl('group', 'describe', 'billing', '-o', 'json', '-b', self.server.bootstrap)
+        )[0]
 
     def assert_near(self, value, truth, share=0.1):
         self.assertAlmostEqual(value, truth, delta=share * truth)

@@ -38,12 +38,16 @@ class Member(threading.Thread):
 class Librdkafka(Member):
     def __init__(self, bootstrap, group, settings):
         self.topic, self.leaving = group, threading.Event()
-        self.consumer = confluent_kafka.Consumer({'bootstrap.servers': bootstrap, 'group.id': group, **settings})
+        self.consumer = confluent_kafka.Consumer(
+            {'bootstrap.servers': bootstrap, 'group.id': group, **settings}
+        )
         super().__init__()
 
     def run(self):
         def logger(assigned):
-            return lambda _, parts: self.log.append((time.time() * 1000, assigned, {it.partition for it in parts}))
+            return lambda _, parts: self.log.append(
+                (time.time() * 1000, assigned, {it.partition for it in parts})
+            )
 
         self.consumer.subscribe([self.topic], on_assign=logger(True), on_revoke=logger(False))
         while not self.leaving.is_set():
@@ -97,7 +101,9 @@ def recorded_changes(events, topic):
                 if 'released_ms' in handover:
                     changes[partition].append((start + handover['released_ms'], None))
                 if 'assigned_ms' in handover:
-                    changes[partition].append((start + handover['assigned_ms'], joined.index(handover['member'])))
+                    changes[partition].append(
+                        (start + handover['assigned_ms'], joined.index(handover['member']))
+                    )
     return changes
 
 
@@ -126,7 +132,9 @@ class Rebalances(unittest.TestCase):
         logged, recorded = logged_changes([first, second]), recorded_changes(self.events(group), group)
         for partition in range(PARTITIONS):
             where = f'{group}-{partition}: logged {logged[partition]}, recorded {recorded[partition]}'
-            self.assertEqual([it[1] for it in logged[partition]], [it[1] for it in recorded[partition]], where)
+            self.assertEqual(
+                [it[1] for it in logged[partition]], [it[1] for it in recorded[partition]], where
+            )
             for (logged_at, _), (recorded_at, _) in zip(logged[partition], recorded[partition], strict=True):
                 self.assertAlmostEqual(logged_at, recorded_at, delta=TOLERANCE_MS, msg=where)
 
@@ -155,7 +163,15 @@ class Rebalances(unittest.TestCase):
             return lambda group: Program(
                 apache_kafka.java(
                     'org.apache.kafka.tools.VerifiableConsumer',
-                    *('--bootstrap-server', self.server.bootstrap, '--topic', group, '--group-id', group, *options),
+                    *(
+                        '--bootstrap-server',
+                        self.server.bootstrap,
+                        '--topic',
+                        group,
+                        '--group-id',
+                        group,
+                        *options,
+                    ),
                 )
             )
 

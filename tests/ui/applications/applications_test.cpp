@@ -317,6 +317,7 @@ private slots:
         TRY_VERIFY_CONTAINS(chip->accessibleDescription(), u"killed"_s);
 
         QTest::keyClick(chip, Qt::Key_Return);
+        f.window().findChild<QPushButton*>(u"groupDetails"_s)->click();
         QCOMPARE(f.window().navigator().current().page, u"groups"_s);
     }
     void disabled_actions_give_a_reason() {

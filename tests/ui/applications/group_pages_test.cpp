@@ -422,7 +422,9 @@ private slots:
         QCOMPARE(stats.batches, 2);
         QCOMPARE(stats.records, 50);
         QCOMPARE(stats.compression, std::vector{api::Compression::gzip});
-        QVERIFY(!stats.acks && !stats.retries && !stats.latency_p99_us);
+        QVERIFY(!stats.acks);
+        QVERIFY(!stats.retries);
+        QVERIFY(!stats.latency_p99_us);
     }
     void what_if_names_the_affected_groups() {
         GroupPagesFixture rig;

@@ -141,7 +141,7 @@ private slots:
             for (const QString& kind : {u"cluster"_s, u"details"_s, u"group"_s}) {
                 const std::vector<metrics::Chart> charts = dashboard(kind, u"billing"_s).charts;
                 const auto lag = std::ranges::find(charts, "Consumer lag", &metrics::Chart::title);
-                QVERIFY(lag != charts.end());
+                QCOMPARE_NE(lag, charts.end());
 
                 const auto [figure, content] = rig.show(*lag, 60);
                 QCOMPARE(figure, ui::metricText(metrics::Unit::count, 5900).simplified());

@@ -55,9 +55,10 @@ void AssignmentTimeline::reload() {
     std::map<std::string_view, int> clientIdUses;
     for (const auto& member : history_.members()) ++clientIdUses[member.client_id];
     memberNames_.clear();
-    for (const auto& member : history_.members())
+    for (const auto& member : history_.members()) {
         memberNames_ << memberName(member.client_id, member.id, member.instance,
                                    clientIdUses[member.client_id] < 2);
+    }
 
     rows_.clear();
     QString longest;
@@ -141,9 +142,10 @@ std::optional<std::size_t> AssignmentTimeline::rebalanceAt(qreal x) const {
 void AssignmentTimeline::paintEvent(QPaintEvent*) {
     QPainter painter(viewport());
     painter.setPen(style::colors().textMuted);
-    if (rows_.empty())
+    if (rows_.empty()) {
         return painter.drawText(viewport()->rect(), Qt::AlignCenter,
                                 tr("No member has been assigned a partition."));
+    }
     painter.drawText(viewport()->rect(), Qt::AlignRight | Qt::AlignTop, tr("Lag"));
 
     painter.setClipRect(QRectF(0, plot_.top(), viewport()->width(), plot_.height()));

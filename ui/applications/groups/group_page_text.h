@@ -2,7 +2,7 @@
 // Shared helpers for a consumer group's state text and offsets. UI thread.
 
 #include "analysis/progress.h"
-#include "ui/applications/list/application_list.h"
+#include "ui/applications/groups/application_status.h"
 #include "ui/core/models/lines_model.h"
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/style/colors.h"

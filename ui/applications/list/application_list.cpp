@@ -103,15 +103,6 @@ ApplicationsHeadline quietApplicationsHeadline(const Application& slowest) {
 
 } // namespace
 
-const style::StateColors& ApplicationStatus::colors() const {
-    if (level == Level::failing) return style::colors().bad;
-    return level == Level::degraded ? style::colors().warning : style::colors().neutral;
-}
-
-LineCell ApplicationStatus::cell() const {
-    return {.text = label, .toolTip = cause, .pill = isProblem() ? &colors() : nullptr};
-}
-
 QStringList Application::path() const {
     return key.group ? QStringList{u"group"_s, qt(*key.group)} : applicationPath(key.client);
 }

@@ -5,9 +5,8 @@
 #include "analysis/progress.h"
 #include "api/commands/progress_commands.h"
 #include "api/commands/wire_commands.h"
+#include "ui/applications/groups/application_status.h"
 #include "ui/core/bridge/session_bridge.h"
-#include "ui/core/models/lines_model.h"
-#include "ui/core/style/colors.h"
 #include "ui/core/style/theme.h"
 
 namespace ui {
@@ -17,21 +16,6 @@ struct ApplicationKey {
     api::ClientName client; ///< Set if there is no group.
 
     auto operator<=>(const ApplicationKey&) const = default;
-};
-
-struct ApplicationStatus {
-    /// In the order of the list.
-    enum class Level { failing, degraded, unknown, normal, inactive };
-
-    Level level = Level::normal;
-    QString label;                          ///< A word or two.
-    QString cause, remedy;                  ///< Either may be empty.
-    style::Tone tone = style::Tone::normal; ///< Of the label as a headline.
-
-    bool isProblem() const { return level <= Level::degraded; }
-    const style::StateColors& colors() const;
-    /// A pill for a problem, and otherwise plain text.
-    LineCell cell() const;
 };
 
 /// A consumer group with its clients, or one client without a group.

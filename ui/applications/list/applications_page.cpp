@@ -8,7 +8,6 @@
 #include "ui/applications/groups/lag_csv.h"
 #include "ui/applications/list/application_inspector.h"
 #include "ui/applications/list/consumers_tab.h"
-#include "ui/applications/producers/producer_page.h"
 #include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/group_states.h"
@@ -129,14 +128,6 @@ void addApplicationPanes(PaneRegistry& registry) {
                           .needs = &api::Capabilities::consume,
                           .data = {api::DataKind::groups, api::DataKind::offsets}});
 
-    registry.add(PaneInfo{.id = u"producer"_s,
-                          .title = ApplicationsPage::tr("Producer"),
-                          .help = "groups.md#see-how-a-producer-behaves",
-                          .area = PaneArea::child_page,
-                          .parent = page,
-                          .icon = u"send"_s,
-                          .create = makePage<ProducerPage>,
-                          .data = {api::DataKind::offsets}});
     registry.add(pageAction(u"group.list"_s, ApplicationsPage::tr("Consumer groups"),
                             u"committed offsets, members, assignment, share groups"_s, {page, {}, {}}));
     registry.add(pageAction(u"dataflow.show"_s, DataFlow::tr("Data flow"),

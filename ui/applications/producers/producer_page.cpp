@@ -9,6 +9,7 @@
 #include "ui/core/charts/stat_strip.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/models/translated.h"
+#include "ui/core/panes/pane_registry.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/widgets/cell_delegate.h"
 #include "ui/core/widgets/painting.h"
@@ -239,6 +240,17 @@ void ProducerPage::showSpread(const api::ProducerStats& stats) {
         }
     }
     spread_->set(std::move(lines));
+}
+
+void addProducerPane(PaneRegistry& registry) {
+    registry.add(PaneInfo{.id = u"producer"_s,
+                          .title = ProducerPage::tr("Producer"),
+                          .help = "groups.md#see-how-a-producer-behaves",
+                          .area = PaneArea::child_page,
+                          .parent = u"groups"_s,
+                          .icon = u"send"_s,
+                          .create = makePage<ProducerPage>,
+                          .data = {api::DataKind::offsets}});
 }
 
 } // namespace ui

@@ -9,6 +9,7 @@
 
 namespace ui {
 
+class PaneRegistry;
 class StatStrip;
 
 /// What the batches of these records tell.
@@ -47,5 +48,7 @@ private:
     StatStrip* strip_;
     TableCard* spread_;
 };
+
+void addProducerPane(PaneRegistry& registry);
 
 } // namespace ui

@@ -90,7 +90,7 @@ private:
         entry.recordsRate += traffic.records_rate;
         entry.client.status = format::recordRate(entry.recordsRate);
         entry.client.cause =
-            tr("The rate is the average of the last %1 seconds.").arg(ClientActivity::rate_window_s);
+            tr("The rate is the average of the last %1 s.").arg(ClientActivity::rate_window_s);
         if (traffic.produced)
             entry.client.status += u" · acks="_s + (traffic.acks < 0 ? u"all"_s : format::id(traffic.acks));
     }

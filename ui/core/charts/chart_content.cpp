@@ -49,7 +49,9 @@ int preferredLineColour(const api::TimeSeries& line, const api::RowStore& rows) 
     const std::string& az = own->second.az;
     const auto place = static_cast<int>(
         std::count_if(rows.brokers.begin(), own, [&](const auto& it) { return it.second.az == az; }));
-    return rows.azs.size() > 1 ? style::azIndex(az) % 4 + style::seriesColorCount * place : place;
+    return rows.azs.size() > 1
+               ? style::azIndex(az) % style::seriesColorCount + style::seriesColorCount * place
+               : place;
 }
 
 QString azAggregationText(metrics::Aggregation how) {

@@ -229,9 +229,10 @@ metrics::Dashboard DashboardsPage::chosenDashboard() const {
     const QString subject = qt(resourceCombo_->text());
     if (kind() == "tiered"_L1)
         board = tieredStorageDashboard(resourceCombo_->text());
-    else if (kind() == "cluster"_L1 || kind() == "details"_L1 || resourceCombo_->count() > 0)
+    else if (kind() == "cluster"_L1 || kind() == "details"_L1 || resourceCombo_->count() > 0) {
         board = lacksPrometheus() ? polledDashboard(builtInKind(), subject)
                                   : standardDashboard(builtInKind(), subject);
+    }
 
     restoreBuiltInLayout(layoutKey(), board);
     return board;
