@@ -17892,6 +17892,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Its members and offsets have not been read.</source>
         <translation>Chưa đọc được thành viên và offset của nó.</translation>
     </message>
+    <message>
+        <source>Its pace is not known yet.</source>
+        <translation>Chưa biết tốc độ của nó.</translation>
+    </message>
 </context>
 <context>
     <name>ui::GroupPanel</name>

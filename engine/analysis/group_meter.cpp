@@ -61,6 +61,12 @@ LogRange log_range_of(const PartitionRow& row) {
 GroupProgress GroupMeter::observe(const GroupRow& row, const LogRanges& logs, std::int64_t now_ms) {
     // The time in which this machine slept, or by which its clock was set, was not watched.
     if (now_ms < now_ms_ || now_ms - now_ms_ > pace_windows_ms[0]) *this = GroupMeter();
+    // Steps from slower polls would pass as more precise than they are.
+    if (max_delay_ms_ > 2 * row.max_delay_ms + 1000) {
+        readers_.clear();
+        ends_ = {};
+    }
+
     now_ms_ = now_ms;
     max_delay_ms_ = row.max_delay_ms;
     if (row.type == "share") return {row.id};
@@ -71,8 +77,16 @@ GroupProgress GroupMeter::observe(const GroupRow& row, const LogRanges& logs, st
     Rates rates = measure_rates(pace_windows_ms[0]);
     if (!backlog.has_commit) rates.read.reset();
 
-    GroupProgress progress{
-        .id = row.id, .read_rate = rate_if_precise(rates.read), .write_rate = rate_if_precise(rates.written)};
+    GroupProgress progress{row.id};
+    for (const std::int64_t window_ms : pace_windows_ms) {
+        const Rates measured = window_ms == pace_windows_ms[0] ? rates : measure_rates(window_ms);
+        if (!progress.read_rate && rates.read) progress.read_rate = rate_if_precise(measured.read);
+        if (!progress.write_rate) progress.write_rate = rate_if_precise(measured.written);
+
+        // A longer window is slow to follow a change, so it is only for polls that are too rare for this one.
+        constexpr std::int64_t polls_per_window = 15;
+        if (max_delay_ms_ * polls_per_window <= window_ms) break;
+    }
 
     const bool knows_uncommitted = !backlog.has_uncommitted || start_ != Start::unknown;
     infer_start(backlog, progress);
@@ -85,7 +99,7 @@ GroupProgress GroupMeter::observe(const GroupRow& row, const LogRanges& logs, st
     if (row.members == 0 && !commits_without_members) {
         progress.state = GroupState::stopped;
         progress.never_catches_up = backlog.unread > backlog.markers;
-        if (progress.lag && !progress.never_catches_up) progress.catch_up_seconds = 0;
+        if (progress.lag && backlog.unread == 0) progress.catch_up_seconds = 0;
     } else if (progress.lag && is_current(backlog, rates)) {
         progress.state = GroupState::current;
         progress.catch_up_seconds = 0;
@@ -162,8 +176,9 @@ void GroupMeter::count_advance(Place& place, const GroupOffset& commit, const Lo
     if (commit.offset >= before) {
         reader.records += std::max(0.0, static_cast<double>(commit.offset) -
                                             static_cast<double>(std::max(before, log.start)));
-    } else
+    } else {
         reader = Reader(); // It was rewound.
+    }
 }
 
 GroupMeter::Backlog GroupMeter::measure_backlog(const LogRanges& logs) {
@@ -240,11 +255,13 @@ GroupMeter::Rates GroupMeter::measure_rates(std::int64_t window_ms) const {
         rates.is_commit_overdue |= silence_ms > interval_ms + interval_ms / 4 + 2 * max_delay_ms_;
     }
 
-    if (const auto measured = ends_.rate(window_ms, now_ms_)) {
+    // A producer may send in bursts, so a short silence does not show that it has stopped.
+    const bool has_grown = ends_.last().offsets > ends_.first().offsets;
+    const std::int64_t idle_ms = std::max(has_grown ? pace_windows_ms[0] : commit_wait_ms, 2 * max_delay_ms_);
+    if (const auto measured = ends_.rate(window_ms, now_ms_))
         rates.written = Pace::of(*measured, max_delay_ms_);
-    } else if (now_ms_ - ends_.last().time_ms > 2 * max_delay_ms_) {
+    else if (now_ms_ - ends_.last().time_ms >= idle_ms)
         rates.written = Pace();
-    }
     return rates;
 }
 
@@ -268,6 +285,7 @@ bool GroupMeter::is_current(const Backlog& backlog, const Rates& rates) const {
     constexpr std::int64_t max_commit_interval_ms = 60'000;
     std::int64_t grace_ms = commit_wait_ms;
     for (const Reader& reader : readers_) {
+        if (!reader.has_backlog) continue;
         grace_ms =
             std::max(grace_ms, std::min(reader.commits.interval_ms().value_or(0), max_commit_interval_ms));
     }

@@ -43,7 +43,10 @@ std::optional<OffsetHistory::Rate> OffsetHistory::rate(std::int64_t window_ms, s
     // Silence counts only when a step is overdue. Two steps do not establish a long interval.
     const std::int64_t usual_ms = steps_.size() > 2 ? *interval_ms() : std::min(*interval_ms(), window_ms);
     const std::int64_t silence_ms = now_ms - last().time_ms;
-    if (silence_ms > std::max(window_ms, 2 * usual_ms)) return Rate{.span_ms = silence_ms};
+    const std::int64_t idle_ms = std::max(window_ms, 2 * usual_ms);
+    if (silence_ms > idle_ms) return Rate{.span_ms = silence_ms};
+    // It is not known when the work for the first step after a pause began.
+    if (last().time_ms - steps_.end()[-2].time_ms > idle_ms) return std::nullopt;
 
     const auto from =
         std::ranges::lower_bound(steps_.begin(), steps_.end() - 2, now_ms - window_ms, {}, &Sample::time_ms);

@@ -7,9 +7,10 @@ namespace metrics {
 
 void GroupMetrics::tick(std::span<const api::GroupRow* const> groups, const api::LogRanges& logs,
                         std::int64_t now_ms) {
-    auto before = std::exchange(meters_, {});
     progress_.clear();
+    if (groups.empty()) return; // The meters outlast a poll that is late.
 
+    auto before = std::exchange(meters_, {});
     for (const api::GroupRow* row : groups) {
         const auto meter = meters_.insert(meters_.end(), before.extract(before.try_emplace(row->id).first));
         progress_.push_back(meter->second.observe(*row, logs, now_ms));

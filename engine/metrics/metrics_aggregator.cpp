@@ -334,7 +334,7 @@ void MetricsAggregator::tick(ClusterSnapshot snapshot, const MachineStats& machi
         if (broker.seconds_since_sample == 0) BrokerPoints(broker, points_).add_topics();
     add_group_progress(now_ms);
     add_share_groups();
-    add_lags(previous.high_watermarks);
+    add_lags(previous.logs);
 }
 
 void MetricsAggregator::add_group_progress(std::int64_t now_ms) {
@@ -376,7 +376,7 @@ std::optional<std::int64_t> MetricsAggregator::high_watermark(const api::Partiti
     return highest;
 }
 
-void MetricsAggregator::add_lags(const std::map<api::PartitionKey, std::int64_t>& previous) {
+void MetricsAggregator::add_lags(const std::map<api::PartitionKey, api::LogRange>& previous) {
     struct Lag {
         api::LagSum sum;
         double max_lag = 0, longest = 0;
@@ -399,14 +399,14 @@ void MetricsAggregator::add_lags(const std::map<api::PartitionKey, std::int64_t>
             if (at.offset != pace.offset)
                 pace = {at.offset, at.offset - pace.offset, pace.seconds_since_commit, 0};
 
-            const auto row = snapshot_.high_watermarks.find(key.second);
-            if (row == snapshot_.high_watermarks.end()) continue;
+            const auto row = snapshot_.logs.find(key.second);
+            if (row == snapshot_.logs.end()) continue;
 
             // The leader's sample is from the same moment as the commits. During a leader change it is
             // missing or stale.
-            std::int64_t end = high_watermark(key.second).value_or(row->second);
+            std::int64_t end = high_watermark(key.second).value_or(row->second.end);
             if (const auto known = previous.find(key.second); known != previous.end())
-                end = std::max(end, std::min(known->second, row->second));
+                end = std::max(end, std::min(known->second.end, row->second.end));
             // A commit of this second can be slightly newer than the sample.
             if (pace.seconds_since_commit == 0) end = std::max(end, at.offset);
 

@@ -40,14 +40,12 @@ struct ClusterSnapshot {
     std::vector<api::GroupRow> groups;
     std::vector<std::string> cut_azs;
     std::map<std::int32_t, std::int64_t> reassigning; ///< Partitions that are being reassigned, by leader.
-    /// Of the partitions in `groups`. They stay known while a partition has no leader.
-    std::map<api::PartitionKey, std::int64_t> high_watermarks;
+    /// Of the partitions that `groups` have or are assigned. Their ends stay while a partition has no leader.
+    std::map<api::PartitionKey, api::LogRange> logs;
     /// Those that do not respond to clients, each with its AZ if that is cut off.
     std::map<std::int32_t, std::string> unreachable_brokers;
     std::map<std::string, TopicOutage> outages; ///< By topic.
     bool maintenance = false;                   ///< A rolling restart is in progress.
-    std::map<api::PartitionKey, api::LogRange>
-        logs{}; ///< Of the partitions that `groups` have or are assigned.
 };
 
 struct BrokerMetrics {
@@ -100,7 +98,7 @@ private:
         std::int64_t seconds_since_commit = 0;        ///< Seconds since the last commit.
     };
     /// `previous` is the last snapshot's high watermarks.
-    void add_lags(const std::map<api::PartitionKey, std::int64_t>& previous);
+    void add_lags(const std::map<api::PartitionKey, api::LogRange>& previous);
     void add_group_progress(std::int64_t now_ms);
     void add_share_groups();
 

@@ -49,8 +49,11 @@ public:
         : reading_(std::move(reading)), outlook_(outlook) {
         observe();
 
+        // The meter would find these current too, but only after it has watched them.
+        constexpr std::int64_t few_records = 1000;
         const bool has_only_new_records =
-            outlook.next_record_age_ms.value_or(INT64_MAX) < api::commit_wait_ms;
+            outlook.next_record_age_ms.value_or(INT64_MAX) < api::commit_wait_ms &&
+            outlook.progress.lag <= few_records;
         api::GroupProgress& progress = outlook.progress;
         if (progress.state == api::GroupState::behind && has_only_new_records) {
             progress = {.id = progress.id,
@@ -125,9 +128,10 @@ void add_stalls(const Invocation& call, std::vector<GroupOutlook>& outlooks) {
     using enum api::GroupState;
     std::set<std::string> suspects;
     for (const auto& [progress, age_ms] : outlooks) {
-        const bool is_open =
-            progress.state == behind || progress.state == falling_behind || progress.state == unknown;
-        if (is_open && age_ms >= api::overdue_age_ms) suspects.insert(progress.id);
+        // A time to catch up comes from recent commits.
+        const bool advances = progress.catch_up_seconds > 0;
+        if (progress.state != stopped && !advances && age_ms >= api::overdue_age_ms)
+            suspects.insert(progress.id);
     }
     if (suspects.empty()) return;
 

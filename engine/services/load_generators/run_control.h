@@ -40,15 +40,20 @@ public:
     }
 
     /// A consumer's processing time per record.
-    void set_delay_ms(std::int32_t delay_ms) { delay_ms_ = delay_ms; }
+    void set_delay_ms(std::int32_t delay_ms) {
+        const std::lock_guard lock(mutex_);
+        delay_ms_ = delay_ms;
+        changed_.notify_all();
+    }
     std::int32_t delay_ms() const { return delay_ms_; }
 
-    /// Sleeps for `timeout`, or until the desired state or the suspension changes.
+    /// Sleeps for `timeout`, or until the desired state, the suspension or the delay changes.
     void wait(base::Duration timeout) const {
         std::unique_lock lock(mutex_);
-        changed_.wait_for(lock, timeout, [this, desired = desired_, suspended = suspended_] {
-            return desired_ != desired || suspended_ != suspended;
-        });
+        changed_.wait_for(lock, timeout,
+                          [this, desired = desired_, suspended = suspended_, delay = delay_ms()] {
+                              return desired_ != desired || suspended_ != suspended || delay_ms_ != delay;
+                          });
     }
 
 private:

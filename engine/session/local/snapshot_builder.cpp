@@ -48,8 +48,7 @@ void SnapshotBuilder::add_group(const api::GroupRow& group) {
         if (topic == topics_.end() || index >= topic->second->size()) return;
 
         const api::PartitionRow& row = (*topic->second)[index];
-        if (snapshot_.logs.try_emplace(row.key, api::log_range_of(row)).second)
-            snapshot_.high_watermarks[row.key] = row.high_watermark;
+        snapshot_.logs.try_emplace(row.key, api::log_range_of(row));
     };
 
     for (const api::GroupOffset& place : group.offsets) add_partition(place.topic, place.partition);

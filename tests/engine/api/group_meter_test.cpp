@@ -154,6 +154,36 @@ private slots:
         for (int second = 0; second < 45; ++second) QCOMPARE_NE(group.run(1).state, State::falling_behind);
         QVERIFY(is_within(group.progress.catch_up_seconds, group.unread() / 100, 0.1));
     }
+    void a_quiet_member_does_not_excuse_the_lag_of_another() {
+        SimulatedGroup group(2, 0, 2);
+        group.member_rate = 10;
+        for (int second = 0; second < 400; ++second) {
+            group.ends[0] += second < 30 ? 25 : 10;
+            group.ends[1] += second % 60 == 0 ? 1 : 0;
+            group.run(1);
+        }
+        QCOMPARE(group.progress.state, State::behind);
+    }
+    void a_producer_that_sends_in_bursts_has_no_rate_of_zero() {
+        SimulatedGroup group(1, 50'000, 1);
+        for (int second = 0; second < 100; ++second) {
+            group.ends[0] += second % 15 == 2 ? 1350 : 0;
+            if (group.run(1).write_rate) QVERIFY(is_within(group.progress.write_rate, 90, 0.1));
+        }
+    }
+    void the_first_commit_after_a_pause_has_no_rate() {
+        SimulatedGroup group(1, 2000, 1);
+        group.run(600);
+        group.ends[0] += 50'000;
+        group.run(5);
+        for (int second = 0; second < 30; ++second)
+            if (group.run(1).read_rate) QVERIFY(is_within(group.progress.read_rate, 100, 0.1));
+    }
+    void rare_polls_have_rates_too() {
+        SimulatedGroup group(1, 90'000, 1);
+        group.row.max_delay_ms = 10'000;
+        QVERIFY(is_within(group.run(150).read_rate, 100, 0.1));
+    }
     void a_lag_that_stays_the_same_never_ends() {
         SimulatedGroup group(1, 50'000, 1);
         group.write_rate = 100;

@@ -30,7 +30,7 @@ metrics::ClusterSnapshot committed_to(std::int64_t offset) {
     return {.controller_is_active = true,
             .brokers = {{.id = 1, .disk_size = 1}},
             .groups = {{"billing", "Stable", 1, {{"orders", 0, offset}}}},
-            .high_watermarks = {{{"orders", 0}, 1000}}};
+            .logs = {{{"orders", 0}, {0, 1000}}}};
 }
 
 /// Returns -1 if the metric has no point.

@@ -216,7 +216,7 @@ private slots:
             .traffic = {{.client_id = "shop", .topic = "orders", .produced = true, .records_rate = 50}},
             .routes = {{{"shop", true, 1}, 0}}};
         recorded.sample({}, activity, 10);
-        activity.problems["shop"] = {api::ClientState::failing, api::ClientCause::no_response};
+        activity.problems[{"shop"}] = {api::ClientState::failing, api::ClientCause::no_response};
         recorded.sample({}, activity, 20);
         recorded.sample({}, {}, 30);
 

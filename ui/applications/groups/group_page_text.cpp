@@ -91,6 +91,8 @@ ApplicationStatus groupStatus(SessionBridge& bridge, const api::Group& group,
     // Kafka's state is all that is known of a group without commits, such as a share group.
     const api::LagSum lag = api::lag_of(bridge.rows(), group);
     if (lag.is_partial()) return {Level::unknown, state, totalLagCell(lag, {}).toolTip};
+    if (!group.offsets.empty() && group.type != "share" && lag.records() > 0)
+        return {Level::unknown, state, GroupPageText::tr("Its pace is not known yet.")};
     return {Level::normal, state, groupStateHelp(group.state)};
 }
 

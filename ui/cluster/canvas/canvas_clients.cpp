@@ -147,7 +147,7 @@ private:
         for (const std::int32_t broker : sources_.activity.brokersOf(clientId, produces))
             if ((produces ? leaders_ : replicas_).contains(broker)) client.brokers.insert(broker);
 
-        const auto problem = sources_.activity.problems.find(clientId);
+        const auto problem = sources_.activity.problems.find({clientId});
         if (problem == sources_.activity.problems.end()) return;
 
         // Only the group's state says how its lag develops.

@@ -93,7 +93,7 @@ private:
     }
 
     void addProblem(CanvasMember& added) const {
-        const auto problem = sources_.activity.problems.find(added.clientId);
+        const auto problem = sources_.activity.problems.find({added.clientId, group_.client.name});
         if (problem == sources_.activity.problems.end()) return;
         if (problem->second.cause == api::ClientCause::lag_growing) return; // That is the group's state.
 

@@ -50,8 +50,11 @@ const ClientActivity& ClientWatch::observe() {
     activity_.problems.clear();
     if (const Health* health = Health::find(bridge_)) {
         for (const api::Client& client : health->clients()) {
-            if (client.health.state > api::ClientState::healthy)
-                activity_.problems.try_emplace(client.name.id, client.health);
+            if (client.health.state <= api::ClientState::healthy) continue;
+
+            activity_.problems.try_emplace({client.name.id}, client.health);
+            for (const std::string& group : client.groups)
+                activity_.problems.try_emplace({client.name.id, group}, client.health);
         }
     }
     return activity_;

@@ -21,13 +21,20 @@ struct ClientRoute {
     auto operator<=>(const ClientRoute&) const = default;
 };
 
+/// Applications can share a client ID, so a member has only the problems of the clients in its group.
+struct ClientInGroup {
+    std::string clientId;
+    std::optional<std::string> group{}; ///< Unset for all clients with that ID.
+    auto operator<=>(const ClientInGroup&) const = default;
+};
+
 /// What the rows do not tell about the clients.
 struct ClientActivity {
     static constexpr std::int32_t rate_window_s = 10;
 
     std::vector<api::TopicTraffic> traffic;
-    std::map<ClientRoute, qint64> routes;              ///< With the monotonic time of their last use.
-    std::map<std::string, api::ClientHealth> problems; ///< By client ID.
+    std::map<ClientRoute, qint64> routes; ///< With the monotonic time of their last use.
+    std::map<ClientInGroup, api::ClientHealth> problems;
 
     /// The rates in the rows cover only one second, so a route is kept for this long after its last use.
     static constexpr qint64 route_hold_ms = 5'000;

@@ -48,7 +48,7 @@ private:
     RowVersions<api::LoadGeneratorKey, api::LoadGeneratorRow> generators_;
     RowVersions<TrafficKey, api::TopicTraffic> traffic_;
     RowVersions<ClientRoute, qint64> routes_;
-    RowVersions<std::string, api::ClientHealth> problems_;
+    RowVersions<ClientInGroup, api::ClientHealth> problems_;
 
     std::size_t memberEntries_ = 0;
     std::deque<Checkpoint> checkpoints_; ///< Oldest first. The recording starts at the first.
