@@ -119,6 +119,19 @@ void AssignmentHistory::add_handovers(const GroupRebalanced& event, std::int64_t
     }
 }
 
+void AssignmentHistory::set_running(std::int64_t time_ms, bool is_running) {
+    for (const auto& [key, changes] : partitions_) {
+        const std::optional<std::size_t> reader = changes.back().member;
+        if (!is_running && reader) {
+            interrupted_[key] = *reader;
+            assign(key, {time_ms, std::nullopt});
+        } else if (is_running && !reader && interrupted_.contains(key)) {
+            assign(key, {time_ms, interrupted_.at(key)});
+        }
+    }
+    if (is_running) interrupted_.clear();
+}
+
 void AssignmentHistory::add_unchanged(const std::vector<GroupMember>& assignments) {
     for (const GroupMember& member : assignments) {
         for (const auto& [topic, partition] : member.partitions) {

@@ -36,6 +36,8 @@ public:
 
     /// Call it in the order of the events.
     void add(std::int64_t time_ms, const GroupRebalanced& event);
+    /// Nobody reads while the cluster is stopped. Afterwards, the members go on without a rebalance.
+    void set_running(std::int64_t time_ms, bool is_running);
     /// Adds the assigned partitions that no event has named. They have not changed hands.
     void add_unchanged(const std::vector<GroupMember>& assignments);
 
@@ -54,6 +56,7 @@ private:
     std::map<std::string, std::size_t> member_indexes_;
     std::map<PartitionKey, std::vector<Change>> partitions_;
     std::vector<Rebalance> rebalances_;
+    std::map<PartitionKey, std::size_t> interrupted_; ///< The readers before the cluster stopped.
 };
 
 /// The rebalance that explains two polls of a group, or nullopt if its assignment is the same.

@@ -23,23 +23,54 @@ std::int64_t outlook_clock_ms() {
     return base::SystemClock().wall_ms();
 }
 
-/// Unset if the age of one of the next records is not known, because that one may be the oldest.
-std::optional<std::int64_t> read_next_record_age(BlockingSession& cluster, const GroupReading& reading) {
+using Position = std::tuple<std::string, std::int32_t, std::int64_t>;
+
+Position position_of(const api::GroupOffset& place) {
+    return {place.topic, place.partition, place.offset};
+}
+
+/// Where the group has records to read. A lag that is an estimate counts the partitions without a commit from
+/// their beginning, and so does this.
+std::vector<api::GroupOffset> next_records_of(const GroupReading& reading, const api::GroupProgress& progress) {
+    Offsets positions = progress.is_lag_estimate ? reading.starts : Offsets();
+    for (const api::GroupOffset& commit : reading.group.offsets)
+        positions[{commit.topic, commit.partition}] = commit.offset;
+
+    std::erase_if(positions, [&](const auto& entry) {
+        const auto end = reading.ends.find(entry.first);
+        return end == reading.ends.end() || entry.second >= end->second;
+    });
+    return offset_list(positions);
+}
+
+/// One request serves all groups. A group has no age if that of one of its next records is not known, because
+/// that one may be the oldest.
+void read_next_record_ages(BlockingSession& cluster, std::span<const GroupReading> readings,
+                           std::span<GroupOutlook> outlooks) {
     api::FindRecordTimes request;
-    for (const api::GroupOffset& commit : reading.group.offsets) {
-        const auto end = reading.ends.find({commit.topic, commit.partition});
-        if (end != reading.ends.end() && commit.offset < end->second) request.places.push_back(commit);
+    std::set<Position> requested;
+    for (const auto& [reading, outlook] : std::views::zip(readings, outlooks)) {
+        for (const api::GroupOffset& place : next_records_of(reading, outlook.progress))
+            if (requested.insert(position_of(place)).second) request.places.push_back(place);
     }
-    if (request.places.empty()) return std::nullopt;
+    if (request.places.empty()) return;
 
-    const auto response = cluster.finish_read(cluster.start_read(request), std::chrono::seconds(5));
-    if (!response || response->times.empty() ||
-        response->times.size() + response->exhausted.size() < request.places.size())
-        return std::nullopt;
+    constexpr std::int64_t no_record = INT64_MAX;
+    std::map<Position, std::int64_t> times;
+    if (const auto response = cluster.finish_read(cluster.start_read(request), std::chrono::seconds(5))) {
+        for (const auto& [place, time_ms] : response->times) times[position_of(place)] = time_ms;
+        for (const api::GroupOffset& place : response->exhausted) times[position_of(place)] = no_record;
+    }
 
-    const auto oldest = std::ranges::min(response->times, {}, &api::RecordTimesResponse::Time::timestamp_ms);
-    if (oldest.timestamp_ms < 0) return std::nullopt;
-    return std::max<std::int64_t>(0, outlook_clock_ms() - oldest.timestamp_ms);
+    for (auto&& [reading, outlook] : std::views::zip(readings, outlooks)) {
+        std::int64_t oldest_ms = no_record;
+        for (const api::GroupOffset& place : next_records_of(reading, outlook.progress))
+            oldest_ms = std::min(oldest_ms, times.try_emplace(position_of(place), -1).first->second);
+
+        outlook.next_record_age_ms.reset();
+        if (oldest_ms >= 0 && oldest_ms != no_record)
+            outlook.next_record_age_ms = std::max<std::int64_t>(0, outlook_clock_ms() - oldest_ms);
+    }
 }
 
 /// Measures one group of an external cluster.
@@ -82,6 +113,9 @@ public:
         reading_.group = std::move(*group);
         reading_.ends = available_offsets_at(cluster, reading_.ends, api::latest_timestamp);
         observe();
+
+        if (outlook_.progress.is_lag_estimate && !needs_time())
+            read_next_record_ages(cluster, {&reading_, 1}, {&outlook_, 1});
     }
 
 private:
@@ -114,6 +148,9 @@ void watch_external_groups(BlockingSession& cluster, const std::vector<GroupRead
     std::vector<WatchedGroup> groups;
     for (auto&& [reading, outlook] : std::views::zip(readings, outlooks))
         if (!reading.group.details_unknown) groups.emplace_back(reading, outlook);
+
+    constexpr std::ptrdiff_t max_watched = 5; // Each takes requests of its own.
+    if (std::ranges::count_if(groups, &WatchedGroup::needs_time) > max_watched) return;
 
     const DelayedProgress progress("Measuring how fast the group reads");
     while (std::ranges::any_of(groups, &WatchedGroup::needs_time)) {
@@ -154,13 +191,13 @@ std::vector<GroupOutlook> read_outlooks(const Invocation& call, BlockingSession&
     std::vector<GroupOutlook> outlooks;
     for (const GroupReading& reading : readings) {
         GroupOutlook& outlook = outlooks.emplace_back(api::GroupProgress{reading.group.id});
-        outlook.next_record_age_ms = read_next_record_age(cluster, reading);
         if (cluster.is_external()) continue;
 
         const auto measured = cluster.request(api::DescribeGroupProgress{reading.group.id});
         if (measured && !measured->groups.empty()) outlook.progress = measured->groups.front();
     }
 
+    read_next_record_ages(cluster, readings, outlooks);
     if (cluster.is_external()) watch_external_groups(cluster, readings, outlooks);
     add_stalls(call, outlooks);
     return outlooks;

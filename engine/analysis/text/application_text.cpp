@@ -67,7 +67,7 @@ Description group_outlook_text(const GroupProgress& progress) {
         return {Text("Catching up"), progress.catch_up_seconds
                                          ? Text("At this pace it is current in about %1.",
                                                 catch_up_text(*progress.catch_up_seconds))
-                                         : Text("How long that takes is not known yet.")};
+                                         : Text("Its time to catch up is not known yet.")};
     case GroupState::falling_behind:
         return {Text("Falling behind"),
                 progress.never_catches_up

@@ -63,6 +63,14 @@ private slots:
         QCOMPARE(history.rebalances()[0].event.members.at(0).member, "b");
         QCOMPARE(history.rebalances()[0].pauses_ms, (Pauses{{{"t", 1}, 3000}}));
     }
+    void nobody_reads_while_the_cluster_is_stopped() {
+        api::AssignmentHistory history;
+        history.add_unchanged({{.id = "a", .client_id = "a", .partitions = {{"t", 0}}}});
+        history.set_running(1000, false);
+        history.set_running(2000, false);
+        history.set_running(9000, true);
+        QCOMPARE(readers_of(history, 0), "0:a 1000:- 9000:a");
+    }
     void a_static_member_that_restarts_has_moved_nothing() {
         api::RebalanceParticipant before = participant("a-1", Cause::joined, {}, {0});
         api::RebalanceParticipant after = participant("a-2", Cause::restarted, {0}, {0});

@@ -307,7 +307,7 @@ private slots:
 
         const auto& all = shop.watch.applications;
         QVERIFY(shop.watch.wait_for([&] { return all.size() == 5; }));
-        for (const char* name : {"shop", "shop-2", "billing-1", "billing-2", "billing"})
+        for (const char* name : {"shop", "shop-2", "billing-1", "billing-2", "billing-3"})
             FOR_CASE(name, QCOMPARE_GT(shop.at(name).id, 0));
     }
 };

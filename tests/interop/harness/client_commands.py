@@ -91,7 +91,7 @@ class ClientCommands:
             text=True,
         ) as reader:
             until(
-                lambda: reader.poll() is not None or 'Stable' in self.ctl('group', 'describe', 'patient'),
+                lambda: reader.poll() is not None or re.search('patient +Stable', self.ctl('group', 'list')),
                 'the reader has joined',
             )
             producer.commit_transaction(60)

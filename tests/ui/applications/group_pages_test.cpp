@@ -156,7 +156,7 @@ private slots:
 
         const auto* headline = page.findChild<ui::Headline*>();
         QCOMPARE(textAt(page, u"Applications"_s, 0, 0), u"billing"_s);
-        VERIFY_STARTS_WITH(headline->sentence(), u"The slowest group is billing.");
+        VERIFY_CONTAINS(headline->sentence(), u"billing: 610 records behind.");
         VERIFY_EMPTY(rig.sent<api::DescribeClients>());
 
         page.hide();

@@ -198,7 +198,7 @@ void AssignmentTimeline::paintRow(QPainter& painter, const Row& row, qreal top) 
     }
 }
 
-/// The chosen one is labelled first, and then the newest ones, as far as there is room.
+/// The chosen one is labelled first, and then the longest ones, as far as there is room.
 void AssignmentTimeline::paintRebalances(QPainter& painter) const {
     const style::Colors& c = style::colors();
     const QFontMetrics metrics = painter.fontMetrics();
@@ -229,8 +229,13 @@ void AssignmentTimeline::paintRebalances(QPainter& painter) const {
     const auto& all = history_.rebalances();
     const auto* chosen = chosen_ && all[*chosen_].until_ms >= fromMs_ ? &all[*chosen_] : nullptr;
     if (chosen) paint(*chosen, c.accent);
-    for (const auto& rebalance : all | std::views::reverse)
-        if (&rebalance != chosen && rebalance.until_ms >= fromMs_) paint(rebalance, c.textMuted);
+
+    std::multimap<qint64, const api::AssignmentHistory::Rebalance*, std::greater<>> byLength;
+    for (const auto& rebalance : all | std::views::reverse) {
+        if (&rebalance != chosen && rebalance.until_ms >= fromMs_)
+            byLength.emplace(rebalance.until_ms - rebalance.from_ms, &rebalance);
+    }
+    for (const auto& [length, rebalance] : byLength) paint(*rebalance, c.textMuted);
     if (!chosen) return;
 
     painter.setRenderHint(QPainter::Antialiasing);

@@ -133,8 +133,11 @@ void GroupOverview::addEvents(int count) {
     const auto& events = History::of(cluster_.bridge()).events();
     const auto fresh = std::views::iota(
         events.size() - std::min(events.size(), static_cast<std::size_t>(count)), events.size());
-    if (std::ranges::none_of(fresh, [&](std::size_t index) { return rebalanceOf(events[index], group_); }))
-        return;
+    const auto matters = [&](std::size_t index) {
+        return rebalanceOf(events[index], group_) ||
+               std::holds_alternative<api::ClusterStateChanged>(events[index].body);
+    };
+    if (std::ranges::none_of(fresh, matters)) return;
 
     for (const std::size_t index : fresh) addEvent(index);
     timeline_->reload();
@@ -144,6 +147,12 @@ void GroupOverview::addEvents(int count) {
 void GroupOverview::addEvent(std::size_t index) {
     const History& events = History::of(cluster_.bridge());
     const api::Event& event = events.events()[index];
+
+    // The state of an external cluster is only that of our connection.
+    const auto* change = std::get_if<api::ClusterStateChanged>(&event.body);
+    if (change && !cluster_.isExternal())
+        history_.set_running(event.time_ms, change->state == api::ClusterState::running);
+
     const api::GroupRebalanced* rebalance = rebalanceOf(event, group_);
     if (!rebalance) return;
 

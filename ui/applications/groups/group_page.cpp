@@ -124,7 +124,7 @@ void GroupPage::refresh() {
 void GroupPage::showFacts() {
     const api::Group* it = group();
     const QFontMetrics metrics = title_->fontMetrics();
-    title_->setText(metrics.elidedText(name_, Qt::ElideMiddle, 30 * metrics.averageCharWidth()));
+    title_->setText(metrics.elidedText(name_.simplified(), Qt::ElideMiddle, 30 * metrics.averageCharWidth()));
     title_->setToolTip(Qt::convertFromPlainText(name_));
 
     const api::GroupProgress progress = GroupStates::of(cluster_.bridge()).find(name_.toStdString());

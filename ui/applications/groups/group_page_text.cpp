@@ -91,8 +91,11 @@ ApplicationStatus groupStatus(SessionBridge& bridge, const api::Group& group,
     // Kafka's state is all that is known of a group without commits, such as a share group.
     const api::LagSum lag = api::lag_of(bridge.rows(), group);
     if (lag.is_partial()) return {Level::unknown, state, totalLagCell(lag, {}).toolTip};
-    if (!group.offsets.empty() && group.type != "share" && lag.records() > 0)
-        return {Level::unknown, state, GroupPageText::tr("Its pace is not known yet.")};
+    if (lag.records() > 0) {
+        const auto row = bridge.groups().find({group.id});
+        const bool isShareGroup = row != bridge.groups().end() && row->second.type == "share";
+        return {isShareGroup ? Level::normal : Level::unknown, state, totalLagText(lag) + u'.'};
+    }
     return {Level::normal, state, groupStateHelp(group.state)};
 }
 

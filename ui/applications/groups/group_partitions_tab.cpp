@@ -5,6 +5,7 @@
 #include "ui/applications/groups/group_page_text.h"
 #include "ui/core/bridge/clock.h"
 #include "ui/core/models/group_text.h"
+#include "ui/core/bridge/group_states.h"
 
 #include <algorithm>
 #include <map>
@@ -178,11 +179,24 @@ LineCell GroupPartitionsTab::timeLagCell(const api::PartitionKey& key, std::opti
     return {format::durationMs(behind < 1000 ? behind : behind / 1000 * 1000), behind, how};
 }
 
+/// A lag that is an estimate counts the partitions without a commit from their beginning, and so does this.
+std::vector<api::GroupOffset> GroupPartitionsTab::positions() const {
+    if (!GroupStates::of(cluster_.bridge()).find(group_.id).is_lag_estimate) return group_.offsets;
+
+    std::vector<api::GroupOffset> places = groupOffsetsOf(cluster_, group_);
+    for (api::GroupOffset& place : places) {
+        const auto row = cluster_.bridge().partitions().find({place.topic, place.partition});
+        if (place.offset < 0 && row != cluster_.bridge().partitions().end())
+            place.offset = row->second.log_start_offset;
+    }
+    return places;
+}
+
 void GroupPartitionsTab::requestRecordTimes() {
     if (requestInFlight_) return;
 
     api::FindRecordTimes request;
-    for (const api::GroupOffset& place : group_.offsets) {
+    for (const api::GroupOffset& place : positions()) {
         const auto known = nextRecords_.find({place.topic, place.partition});
         if (known != nextRecords_.end() && known->second.offset == place.offset && known->second.timeMs)
             continue;
@@ -213,7 +227,7 @@ void GroupPartitionsTab::requestRecordTimes() {
 
 std::optional<qint64> GroupPartitionsTab::nextRecordAgeMs() const {
     std::optional<qint64> oldest;
-    for (const api::GroupOffset& place : group_.offsets) {
+    for (const api::GroupOffset& place : positions()) {
         if (api::lag_of(cluster_.bridge().rows(), place) == 0) continue;
 
         const auto next = nextRecords_.find({place.topic, place.partition});

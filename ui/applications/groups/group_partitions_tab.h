@@ -35,6 +35,7 @@ private:
     void showMembers(const api::Group& group);
     void showPartitions();
     LineCell timeLagCell(const api::PartitionKey& key, std::optional<qint64> lag) const;
+    std::vector<api::GroupOffset> positions() const;
     void requestRecordTimes();
     void openPartition(const QModelIndex& at);
 

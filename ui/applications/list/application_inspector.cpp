@@ -43,7 +43,8 @@ FactList::Facts factsOfGroup(SessionBridge& bridge, const Application& applicati
         return rate ? format::recordRate(*rate) : QString();
     };
     const QString lag = application.lag.records() ? totalLagText(application.lag) : QString(format::none);
-    return {{ApplicationInspector::tr("Lag"), progress.is_lag_estimate ? QString() : lag},
+    const bool causeHasLag = progress.lag > 0 && progress.state != api::GroupState::current;
+    return {{ApplicationInspector::tr("Lag"), causeHasLag ? QString() : lag},
             {ApplicationInspector::tr("Read"), rateText(progress.read_rate)},
             {ApplicationInspector::tr("Written"), rateText(progress.write_rate)},
             {ApplicationInspector::tr("Slowest in"), slowestPartitionText(bridge, group)},

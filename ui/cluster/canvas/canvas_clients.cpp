@@ -165,7 +165,7 @@ private:
         if (!group) return;
 
         std::optional<api::GroupProgress> progress;
-        if (sources_.states) progress = sources_.states->find(group->id);
+        if (sources_.states && group->type != "share") progress = sources_.states->find(group->id);
         if (progress && !client.alert) client.alert = alertOf(progress->state);
         if (position >= max_client_cards && client.name != sources_.openGroup) return;
 
@@ -196,7 +196,7 @@ private:
     const ClientSources& sources_;
     const api::RowStore& rows_;
     const std::string& topic_;
-    const api::GroupRow* shownGroup_ = shownGroupOf(rows_, topic_);
+    const api::GroupRow* shownGroup_ = shownGroupOf(rows_, topic_, sources_.openGroup);
     std::set<std::int32_t> leaders_, replicas_; ///< The reachable brokers that have such a role in the topic.
     std::map<std::pair<Kind, std::string>, Entry> entries_;
 };

@@ -348,7 +348,7 @@ private:
     const bool areTopicsKnown_;
     CanvasState state_;
 
-    const api::GroupRow* group_ = shownGroupOf(rows_, options_.topic);
+    const api::GroupRow* group_ = shownGroupOf(rows_, options_.topic, options_.openGroup);
 };
 
 } // namespace

@@ -115,6 +115,7 @@ struct CanvasOptions {
     qint64 timeMs = 0; ///< The wall time that the rows describe.
     bool isPast = false;
     std::vector<api::NewBroker> startingBrokers; ///< Those of an applied plan, which may have no row yet.
+    std::string openGroup{};
 };
 
 /// The topic that gets the most records, or else has the most. Empty if only internal topics exist.

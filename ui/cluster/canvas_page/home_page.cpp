@@ -206,7 +206,8 @@ void HomePage::refresh() {
     CanvasOptions options{.topic = topic_,
                           .measure = settings::barMeasure.get(),
                           .timeMs = moment.timeMs(),
-                          .isPast = !moment.isLive()};
+                          .isPast = !moment.isLive(),
+                          .openGroup = openGroup_};
     if (moment.isLive()) {
         options.preview = preview.get();
         options.startingBrokers = changes.startingBrokers();

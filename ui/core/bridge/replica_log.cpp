@@ -83,7 +83,10 @@ std::optional<std::int64_t> committedOffset(const api::GroupRow& group, const ap
     return exists && found->offset >= 0 ? std::optional(found->offset) : std::nullopt;
 }
 
-const api::GroupRow* shownGroupOf(const api::RowStore& rows, const std::string& topic) {
+const api::GroupRow* shownGroupOf(const api::RowStore& rows, const std::string& topic,
+                                  const std::string& openGroup) {
+    if (const auto open = rows.groups.find({openGroup}); open != rows.groups.end()) return &open->second;
+
     const api::PartitionKey start{topic, 0};
     const api::GroupRow* first = nullptr;
     for (const auto& [key, group] : rows.groups) {

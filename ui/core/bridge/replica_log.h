@@ -29,9 +29,10 @@ std::optional<ReplicaLog> replicaLogOf(const api::RowStore& rows, const api::Par
                                        std::int32_t broker, const api::GroupRow* group);
 
 std::optional<std::int64_t> committedOffset(const api::GroupRow& group, const api::PartitionKey& key);
-/// The group whose commits are drawn for the topic: the first by name that has members, or else the first.
-/// Null if no group has committed there.
-const api::GroupRow* shownGroupOf(const api::RowStore& rows, const std::string& topic);
+/// The group whose commits are drawn for the topic: `openGroup`, or else the first by name that has members,
+/// or else the first. Null if no group has committed there.
+const api::GroupRow* shownGroupOf(const api::RowStore& rows, const std::string& topic,
+                                  const std::string& openGroup = {});
 
 /// "Leader", "In sync", "Out of sync", "Offline"
 QString replicaRoleText(api::ReplicaState state);
