@@ -8679,10 +8679,6 @@ Khi có thành viên vào hoặc rời đi, group sẽ **cân bằng lại** (re
         <translation>Với tốc độ này, nó sẽ theo kịp sau khoảng %1.</translation>
     </message>
     <message>
-        <source>How long that takes is not known yet.</source>
-        <translation>Chưa biết việc đó mất bao lâu.</translation>
-    </message>
-    <message>
         <source>Falling behind</source>
         <translation>Đang tụt lại</translation>
     </message>
@@ -8741,6 +8737,10 @@ Khi có thành viên vào hoặc rời đi, group sẽ **cân bằng lại** (re
     <message>
         <source>Group %1 keeps rebalancing (%2/min). See the causes on its page, and check max.poll.interval.ms and group.instance.id.</source>
         <translation>Group %1 liên tục rebalance (%2/phút). Hãy xem nguyên nhân trên trang của nó, và kiểm tra max.poll.interval.ms cùng group.instance.id.</translation>
+    </message>
+    <message>
+        <source>Its time to catch up is not known yet.</source>
+        <translation>Chưa biết bao lâu nữa nó sẽ theo kịp.</translation>
     </message>
 </context>
 <context>
@@ -17891,10 +17891,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Its members and offsets have not been read.</source>
         <translation>Chưa đọc được thành viên và offset của nó.</translation>
-    </message>
-    <message>
-        <source>Its pace is not known yet.</source>
-        <translation>Chưa biết tốc độ của nó.</translation>
     </message>
 </context>
 <context>
