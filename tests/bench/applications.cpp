@@ -1,5 +1,6 @@
 // Measures the window's event-loop gap with 1,000 groups, of which one has 200 members and 1,000 partitions
-// and rebalances every two seconds. The window is real, and the session is scripted.
+// and rebalances every two seconds. The others have six partitions. The window is real, and the session is
+// scripted.
 //   packaging/build riparium_applications_bench
 //   xvfb-run -a -s '-screen 0 1440x900x24' build/quick/bin/riparium_applications_bench
 
@@ -12,7 +13,16 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr std::int32_t partition_count = 1000;
+constexpr std::int32_t partition_count = 1000, small_topics = 100, small_partitions = 6;
+
+api::Group small_group(const std::string& id, const std::string& topic, std::int64_t offset) {
+    api::Group group{id, "Stable", "classic", "range", {{"reader-id", "reader", "127.0.0.1"}}};
+    for (std::int32_t partition = 0; partition < small_partitions; ++partition) {
+        group.members.front().partitions.push_back({topic, partition});
+        group.offsets.push_back({topic, partition, offset});
+    }
+    return group;
+}
 
 api::Group large_group(std::size_t members, std::int64_t offset) {
     api::Group group{"fulfilment", "Stable", "classic", "range"};
@@ -39,9 +49,9 @@ int main(int argc, char** argv) {
     support::ScriptedSession& session = fixture.session();
     session.add_topic("wide", partition_count, 10'000);
     for (std::int32_t n = 0; n < 999; ++n) {
-        const api::GroupMember member{"reader-id", "reader", "127.0.0.1", {}, {{"wide", n}}};
-        session.other_groups.push_back(
-            {fmt::format("group-{}", n), "Stable", "classic", "range", {member}, {{"wide", n, n}}});
+        const std::string topic = fmt::format("events-{}", n % small_topics);
+        if (n < small_topics) session.add_topic(topic, small_partitions, 10'000);
+        session.other_groups.push_back(small_group(fmt::format("group-{}", n), topic, n));
     }
     session.other_groups.push_back(large_group(200, 0));
 

@@ -31,7 +31,8 @@ Position position_of(const api::GroupOffset& place) {
 
 /// Where the group has records to read. A lag that is an estimate counts the partitions without a commit from
 /// their beginning, and so does this.
-std::vector<api::GroupOffset> next_records_of(const GroupReading& reading, const api::GroupProgress& progress) {
+std::vector<api::GroupOffset> next_records_of(const GroupReading& reading,
+                                              const api::GroupProgress& progress) {
     Offsets positions = progress.is_lag_estimate ? reading.starts : Offsets();
     for (const api::GroupOffset& commit : reading.group.offsets)
         positions[{commit.topic, commit.partition}] = commit.offset;

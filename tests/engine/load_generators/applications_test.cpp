@@ -298,6 +298,22 @@ private slots:
         QVERIFY(shop.wait_for_state("odd", LoadGeneratorState::failed));
         QVERIFY(!shop.at("odd").errors.empty());
     }
+    void a_slowed_consumer_returns_to_full_speed_at_once() {
+        Shop shop("single");
+        shop.produce("shop", 500);
+        shop.consume("billing");
+        QVERIFY(shop.wait_until("billing", [](const auto& row) { return row.read > 0; }));
+
+        const std::int32_t id = shop.at("billing").id;
+        shop.ok(api::ControlLoadGenerator{id, LoadGeneratorAction::set_delay, 60'000});
+        QVERIFY(shop.wait_until(
+            "shop", [&](const auto& row) { return row.acknowledged > shop.at("billing").read + 1000; }));
+
+        shop.ok(api::ControlLoadGenerator{id, LoadGeneratorAction::set_delay, 0});
+        const std::int64_t written = shop.at("shop").acknowledged;
+        QVERIFY(shop.wait_until("billing", [&](const auto& row) { return row.read >= written; }));
+        QCOMPARE(shop.at("billing").read_again, 0);
+    }
     void generator_names_are_unique() {
         Shop shop("single");
         shop.produce("shop", 1);

@@ -4,8 +4,8 @@
 #include "analysis/progress.h"
 #include "ui/applications/groups/group_page_text.h"
 #include "ui/core/bridge/clock.h"
-#include "ui/core/models/group_text.h"
 #include "ui/core/bridge/group_states.h"
+#include "ui/core/models/group_text.h"
 
 #include <algorithm>
 #include <map>
