@@ -9,6 +9,7 @@
 #include "session/local/control/control_socket.h"
 #include "session/local/embedded_cluster.h"
 #include "session/local/security/approval_scan.h"
+#include "session/local/snapshots/snapshot_file.h"
 #include "session/local/topology/addresses.h"
 #include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
@@ -79,6 +80,10 @@ ui::SessionFactory engineSessions() {
     };
     factory.make = makeSession;
     factory.remove = removeCluster;
+    factory.importSnapshot = [](const QString& file, const QString& dataDir, QObject* context, auto done) {
+        ui::runInPool(std::bind_front(local::import_snapshot, pathOf(file), pathOf(dataDir)), context,
+                      std::move(done));
+    };
     factory.isServed = isServed;
     // The files of a folder that no process of this user serves could name any URL.
     factory.temporaryAccount = [](const QString& dataDir) {

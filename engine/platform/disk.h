@@ -41,6 +41,9 @@ public:
     virtual Result<std::uint64_t> size() = 0;
     /// The descriptor for sendfile(2), or -1 if the file must be read with pread().
     virtual int descriptor() const { return -1; }
+
+    /// Whether a snapshot has a hard link to the file. A change is still safe, but copies the file first.
+    virtual bool is_shared() { return false; }
 };
 
 struct DirectoryEntry {

@@ -5,6 +5,16 @@
 
 namespace platform {
 
+/// While it exists, every change through a PosixDisk of this process waits, so the files are as kill -9 would
+/// leave them. Hard links that are made meanwhile keep their content: see File::is_shared().
+class WritePause {
+public:
+    WritePause();
+    ~WritePause();
+    WritePause(const WritePause&) = delete;
+    WritePause& operator=(const WritePause&) = delete;
+};
+
 class PosixDisk final : public Disk {
 public:
     Result<std::shared_ptr<File>> open(const fs::path& path, OpenMode mode) override;

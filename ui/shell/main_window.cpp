@@ -1,5 +1,6 @@
 #include "ui/shell/main_window.h"
 
+#include "base/user_files.h"
 #include "platform/shutdown.h"
 #include "ui/cluster/planner/plan_apply.h"
 #include "ui/core/bridge/replay.h"
@@ -26,6 +27,7 @@
 #include "ui/shell/sidebar/cluster_switcher.h"
 #include "ui/shell/sidebar/page_tabs.h"
 #include "ui/shell/sidebar/sidebar.h"
+#include "ui/shell/snapshots_dialog.h"
 #include "ui/shell/top_bar.h"
 #include "ui/shell/window_actions.h"
 #include "ui/shell/window_group.h"
@@ -202,6 +204,11 @@ void MainWindow::connectParts() {
 }
 
 ClusterContext* MainWindow::openDocument(const QString& path, bool start) {
+    if (base::file_ending(path.toStdString()) == api::snapshot_file_ending) {
+        openSnapshotFile(*openClusters_, path, this);
+        return nullptr;
+    }
+
     const QString shown = navigator().current().cluster;
     ClusterContext* cluster = openClusters_->open(path);
     if (!cluster) return nullptr;

@@ -1,5 +1,6 @@
 #include "ui/shell/migration_support.h"
 
+#include "api/commands/snapshot_commands.h"
 #include "base/user_files.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/migration/copy_progress_dialog.h"
@@ -41,7 +42,8 @@ MigrationHost migrationHostOf(OpenClusters& clusters) {
 
 bool hasDocumentSuffix(const QString& path) {
     const std::string ending = base::file_ending(path.toStdString());
-    return ending == ".riparium" || ending == ".yaml" || ending == ".yml" || ending == ".json";
+    return ending == ".riparium" || ending == ".yaml" || ending == ".yml" || ending == ".json" ||
+           ending == api::snapshot_file_ending;
 }
 
 void superviseCopies(MainWindow& window) {

@@ -30,6 +30,7 @@
 #include "ui/shell/sidebar/page_tabs.h"
 #include "ui/shell/sidebar/section_list.h"
 #include "ui/shell/sidebar/sidebar.h"
+#include "ui/shell/snapshots_dialog.h"
 #include "ui/shell/window_group.h"
 #include "ui/shell/window_inspector.h"
 
@@ -54,8 +55,10 @@ struct WindowActions {
 };
 
 void openDialog(MainWindow& window) {
-    auto* dialog = new QFileDialog(&window, WindowActions::tr("Open a cluster"), QString(),
-                                   WindowActions::tr("Cluster documents (*.riparium *.yaml *.yml *.json)"));
+    auto* dialog = new QFileDialog(
+        &window, WindowActions::tr("Open a cluster"), QString(),
+        WindowActions::tr(
+            "Cluster documents and snapshots (*.riparium *.yaml *.yml *.json *.riparium-snapshot)"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     QObject::connect(dialog, &QFileDialog::fileSelected, &window,
@@ -233,6 +236,7 @@ void addLifecycleActions(PaneRegistry& registry, MainWindow& window) {
         .run = [&window](ClusterContext* cluster, QWidget*) { closeClusterAfterCopies(window, *cluster); }});
 
     addDeleteClusterAction(registry, window.openClusters());
+    addSnapshotActions(registry);
 }
 
 void addProgramActions(PaneRegistry& registry, MainWindow& window) {

@@ -18,9 +18,11 @@
 #include "platform/sockets.h"
 #include "session/local/control/cluster_registry.h"
 #include "session/local/security/approval_scan.h"
+#include "session/local/snapshots/snapshot_file.h"
 #include "session/local/tiered/store_lifecycle.h"
 #include "session/local/topology/address_registry.h"
 #include "session/local/topology/document.h"
+#include "session/local/topology/node_list.h"
 
 #include <array>
 #include <boost/json.hpp>
@@ -124,10 +126,12 @@ base::Result<ClusterAccountOptions> read_account_options(const Invocation& call)
                                  .placeholders = call.has("--placeholders")};
 }
 
-base::Result<TemporaryCluster> read_plan(const Invocation& call) {
+/// `restored` is the layout of --snapshot.
+base::Result<TemporaryCluster> read_plan(const Invocation& call,
+                                         const std::optional<api::ClusterLayout>& restored = {}) {
     const auto preset = call.value("--preset");
     const auto document = call.value("--file");
-    auto declared = document ? local::load_cluster_document(*document) : api::ClusterDocument();
+    auto declared = document ? local::load_cluster_document(*document) : api::ClusterDocument{restored};
     if (!declared) return declared.error();
 
     if (preset && declared->layout) {
@@ -176,18 +180,6 @@ base::Result<TemporaryCluster> read_plan(const Invocation& call) {
         plan.topics.push_back(std::move(*topic));
     }
     return plan;
-}
-
-base::Result<> make_temporary_folder(TemporaryCluster& plan) {
-    std::error_code error;
-    std::string folder = fs::absolute(fs::temp_directory_path(error) / "riparium-run-XXXXXX");
-    if (error || !platform::create_unique_folder(folder)) {
-        return base::Error(
-            base::ErrorCategory::io,
-            fmt::format("Cannot create the temporary folder {}. Set TMPDIR to a writable folder.", folder));
-    }
-    plan.folder = folder;
-    return {};
 }
 
 } // namespace
@@ -365,7 +357,18 @@ private:
     std::optional<int> exit_code_;
 };
 
+/// Unpacks the file into `folder`, which is removed if that fails.
+TemporaryCluster plan_from_snapshot(const Invocation& call, const fs::path& folder) {
+    const auto imported = local::import_snapshot(*call.value("--snapshot"), folder);
+    const auto layout = imported ? local::load_stored_layout(folder) : imported.error();
+    auto plan = layout ? read_plan(call, *layout) : layout.error();
+    if (!plan) remove_temporary_cluster(folder);
+    return unwrap(std::move(plan));
+}
+
 void run(const Invocation& call) {
+    if (call.has("--snapshot") && (call.has("--preset") || call.has("--file")))
+        throw UsageError("run takes --snapshot instead of --preset and --file.");
     auto plan = unwrap<UsageError>(read_plan(call));
     // Block signals before creating anything that would need cleanup.
     platform::Signals handled{platform::sigchld};
@@ -373,7 +376,9 @@ void run(const Invocation& call) {
         if (!platform::is_signal_ignored(signal)) handled.push_back(signal);
     const platform::Signals before = platform::block_signals(handled);
 
-    unwrap(make_temporary_folder(plan));
+    const fs::path folder = unwrap(make_temporary_folder());
+    if (call.has("--snapshot")) plan = plan_from_snapshot(call, folder);
+    plan.folder = folder;
     ClusterProcess host(plan);
     const int signals = platform::open_signal_queue(handled);
     if (signals < 0 || !host.has_started())
@@ -392,6 +397,7 @@ Commands run_commands() {
                "or 6 brokers in 3 AZs (default: ha)"},
               {"--file", "FILE",
                "Create the layout, topics, seeds, users, ACLs and quotas of a cluster file"},
+              {"--snapshot", "FILE", "Start with the layout and the data of an exported snapshot"},
               {"--aws", "",
                "Start an AWS endpoint that enforces IAM, and open the IAM listener. "
                "A cluster file with an iam section implies it"},
@@ -461,6 +467,17 @@ void export_cluster_variables(const base::JsonObject& info) {
     }
 }
 
+base::Result<fs::path> make_temporary_folder() {
+    std::error_code error;
+    std::string folder = fs::absolute(fs::temp_directory_path(error) / "riparium-run-XXXXXX");
+    if (error || !platform::create_unique_folder(folder)) {
+        return base::Error(
+            base::ErrorCategory::io,
+            fmt::format("Cannot create the temporary folder {}. Set TMPDIR to a writable folder.", folder));
+    }
+    return fs::path(folder);
+}
+
 void StartedCluster::keep_folder() const {
     process->keep_folder();
 }
@@ -469,7 +486,9 @@ base::Result<StartedCluster> start_temporary_cluster(const Invocation& call, boo
                                                      const std::function<void(TemporaryCluster&)>& adjust) {
     auto plan = read_plan(call);
     if (plan && adjust) adjust(*plan);
-    if (const auto made = plan ? make_temporary_folder(*plan) : plan.error(); !made) return made.error();
+    const auto folder = plan ? make_temporary_folder() : plan.error();
+    if (!folder) return folder.error();
+    plan->folder = *folder;
 
     const auto process = std::make_shared<ClusterProcess>(*plan);
     std::optional<std::string> line;

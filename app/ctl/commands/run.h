@@ -46,6 +46,8 @@ void export_cluster_variables(const base::JsonObject& info);
 /// process ends. A Failure has the exit code that a shell would give.
 int spawn_command(const std::vector<std::string>& words, const platform::Signals& mask);
 
+/// Unlike in the temporary folder of a session, nothing in this one counts as approved.
+base::Result<std::filesystem::path> make_temporary_folder();
 /// Deletes the folder and releases its reserved address range.
 void remove_temporary_cluster(const std::filesystem::path& folder);
 

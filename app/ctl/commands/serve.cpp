@@ -5,6 +5,7 @@
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/commands/aws/account_client.h"
 #include "app/ctl/commands/aws/cluster_account.h"
+#include "app/ctl/commands/run.h"
 #include "app/ctl/features/containers/container_mode.h"
 #include "app/ctl/layouts.h"
 #include "app/ctl/listeners.h"
@@ -17,6 +18,7 @@
 #include "platform/signals.h"
 #include "session/local/control/default_port.h"
 #include "session/local/security/approval_scan.h"
+#include "session/local/snapshots/snapshot_file.h"
 #include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_list.h"
@@ -234,8 +236,24 @@ void serve_until_stopped(ClusterRunner& runner, containers::ContainerStartup* co
     }
 }
 
+/// Unpacks --snapshot, and makes `call` start that folder. Releasing the result deletes a temporary one.
+std::shared_ptr<void> unpack_snapshot(Invocation& call) {
+    if (call.has("--preset") || !call.arguments.empty() || call.has("--container"))
+        throw UsageError("serve takes --snapshot instead of --preset, a cluster file and --container.");
+
+    std::shared_ptr<void> cleanup;
+    if (!call.has("--data-dir")) {
+        const std::filesystem::path folder = unwrap(make_temporary_folder());
+        cleanup = {nullptr, [folder](void*) { remove_temporary_cluster(folder); }};
+        call.options.emplace_back("--data-dir", folder);
+    }
+    unwrap(local::import_snapshot(*call.value("--snapshot"), *call.value("--data-dir")));
+    return cleanup;
+}
+
 void serve(const Invocation& given) {
-    const Invocation call = with_preset_variable(given);
+    Invocation call = with_preset_variable(given);
+    const auto temporary_folder = call.has("--snapshot") ? unpack_snapshot(call) : nullptr;
     auto arguments = parse_serve(call);
     base::log::start(arguments.serve_options.level);
     if (arguments.container && arguments.container->config().is_controller_only) {
@@ -275,6 +293,7 @@ Commands serve_commands() {
               {"--data-dir", "DIR",
                "Persist the cluster's data, configs, brokers and addresses in DIR. "
                "Without FILE or --preset, restart the cluster stored there"},
+              {"--snapshot", "FILE", "Create the cluster from an exported snapshot"},
               {"--container", "",
                "Listen on all addresses, and read KAFKA_* variables like the image apache/kafka. "
                "With authentication, open plaintext only if it is named. "

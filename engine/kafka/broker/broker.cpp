@@ -162,7 +162,7 @@ base::Result<> Broker::start() {
 
     context_.emplace(PartitionContext{config_.id, *log_dir_, services_.clock, active_brokers_,
                                       replication_.lag_max, log_creator_.get(),
-                                      *services_.loop.liveness_clock()});
+                                      *services_.loop.liveness_clock(), config_.restored_ms});
 
     alter_partition_manager_->start(replication_.lag_max);
     reporter_->flush();

@@ -386,7 +386,9 @@ void Coordinator::expire_offsets(const Now& now) {
         if (group->removing || group->writing > 0 || !group->pending_txn_offsets.empty())
             continue; // Retry later.
 
-        std::vector<OffsetKey> gone = expired_offsets(*group, now.wall, settings_.offsets_retention_ms);
+        std::vector<OffsetKey> gone;
+        if (settings_.restored_ms == 0 || now.wall - settings_.restored_ms >= settings_.offsets_retention_ms)
+            gone = expired_offsets(*group, now.wall, settings_.offsets_retention_ms);
         std::size_t kept = 0;
         for (const auto& [topic, partitions] : group->offsets) kept += partitions.size();
 

@@ -52,6 +52,7 @@ struct Settings {
     base::Duration commit_timeout = std::chrono::seconds(5);          ///< offsets.commit.timeout.ms
     std::int64_t offsets_retention_ms = 7LL * 24 * 3600 * 1000;       ///< offsets.retention.minutes
     base::Duration retention_check = std::chrono::minutes(10);        ///< offsets.retention.check.interval.ms
+    std::int64_t restored_ms = 0; ///< When a snapshot was restored. No offset counts as older than that.
 
     // Consumer protocol settings: group.consumer.*
     std::int32_t consumer_session_timeout_ms = 45'000;                        ///< session.timeout.ms

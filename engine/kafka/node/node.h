@@ -101,6 +101,10 @@ struct Config {
     std::shared_ptr<Volumes> volumes = std::make_shared<Volumes>(); ///< Shared by all brokers.
     std::string unreported_client;                                  ///< As in local::EmbeddedOptions.
 
+    /// When the folder was restored from a snapshot, or 0. Records and offsets age from then on at the
+    /// earliest.
+    base::TimestampMs restored_ms = 0;
+
     bool reports_client(std::string_view client_id) const {
         return client_id.empty() || client_id != unreported_client;
     }

@@ -209,6 +209,13 @@ Result<> Log::write_groups(std::size_t& written) {
         if (auto noted = write_gaps_marker(); !noted) return noted;
     }
 
+    // A segment that a snapshot shares is closed, because appending to it would copy it.
+    if (active().size() > 0 && !config_.remote_storage) {
+        files_.used();
+        if (const auto file = active().file(); file && (*file)->is_shared())
+            staged_.front().roll_before = true;
+    }
+
     while (written < staged_.size()) {
         std::size_t end = written + 1;
         while (end < staged_.size() && !staged_[end].roll_before) ++end;

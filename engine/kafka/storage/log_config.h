@@ -27,6 +27,7 @@ struct LogConfig {
     bool remote_copy_disabled = false;       ///< remote.log.copy.disable (KIP-950)
     /// With remote storage, the limits of the local tier. Kafka's -2 is resolved to the overall limit.
     std::int64_t local_retention_ms = unlimited, local_retention_bytes = unlimited;
+    std::int64_t restored_ms = 0; ///< When a snapshot was restored. No segment counts as older than that.
 };
 
 } // namespace storage

@@ -45,7 +45,7 @@ Result<std::size_t> Log::expired_segments(Offset high_watermark, std::int64_t ma
 
             const auto age = segments_[count]->age_timestamp(config_);
             if (!age) return age.error();
-            if (now - *age <= max_ms) break;
+            if (now - std::max(*age, config_.restored_ms) <= max_ms) break;
         }
     }
 

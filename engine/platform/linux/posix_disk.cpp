@@ -11,7 +11,9 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <shared_mutex>
 #include <sys/file.h>
+#include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
@@ -44,6 +46,34 @@ std::string_view remedy(int code) {
 
 std::atomic<std::uint64_t> open_files{0};
 
+std::shared_mutex disk_changes; ///< A change holds it shared, and a WritePause exclusively.
+std::uint64_t link_epoch = 1;   ///< Counts the pauses. Guarded by `disk_changes`.
+
+/// The path that an open file has now, or an empty one if that name was removed.
+fs::path present_name(int descriptor) {
+    std::error_code error;
+    const fs::path name = fs::read_symlink(descriptor_path(descriptor), error);
+    return name.native().ends_with(" (deleted)") ? fs::path() : name;
+}
+
+/// Durably gives `name` an inode of its own, and opens it.
+Result<Descriptor> replace_by_copy(const fs::path& name) {
+    const fs::path copy = fs::path(name) += ".tmp";
+    std::error_code error;
+    fs::copy_file(name, copy, fs::copy_options::overwrite_existing, error);
+    Descriptor file(error ? -1 : ::open(copy.c_str(), O_RDWR | O_CLOEXEC));
+
+    if (file.get() < 0 || ::fdatasync(file.get()) != 0 || ::rename(copy.c_str(), name.c_str()) != 0) {
+        const Error failure = io_error("copy", name, error ? error.value() : errno);
+        ::unlink(copy.c_str());
+        return failure;
+    }
+
+    // The descriptor must follow the name even if this fails. A later sync of the folder reports that.
+    (void)PosixDisk().sync_folder(name.parent_path());
+    return file;
+}
+
 class PosixFile final : public File {
 public:
     PosixFile(Descriptor fd, fs::path path) : fd_(std::move(fd)), path_(std::move(path)) {
@@ -54,6 +84,9 @@ public:
     PosixFile& operator=(const PosixFile&) = delete;
 
     Result<> pwritev(std::span<const Bytes> parts, std::uint64_t at) override {
+        const std::shared_lock change(disk_changes);
+        if (const auto own = unshare(); !own) return own;
+
         std::array<iovec, 256> slots;
         std::size_t part = 0;
         std::size_t skip = 0; // bytes of parts[part] already written
@@ -103,6 +136,12 @@ public:
     }
 
     Result<> truncate(std::uint64_t size) override {
+        const std::shared_lock change(disk_changes);
+        if (has_other_names()) {
+            const auto before = this->size();
+            if (const auto own = before && *before == size ? Result<>() : unshare(); !own) return own;
+        }
+
         if (::ftruncate(fd_.get(), static_cast<off_t>(size)) != 0) return io_error("truncate", path_, errno);
         return {};
     }
@@ -115,9 +154,40 @@ public:
 
     int descriptor() const override { return fd_.get(); }
 
+    bool is_shared() override {
+        const std::shared_lock change(disk_changes);
+        return has_other_names();
+    }
+
 private:
+    /// Only a pause adds names, so a file is examined once after each. REQUIRES: `disk_changes` is held.
+    bool has_other_names() {
+        if (unshared_in_epoch_ == link_epoch) return false;
+
+        struct stat info{};
+        if (::fstat(fd_.get(), &info) != 0) return false;
+        if (info.st_nlink > 1 || (info.st_nlink == 1 && present_name(fd_.get()).empty())) return true;
+
+        unshared_in_epoch_ = link_epoch;
+        return false;
+    }
+
+    /// Leaves the inode to its other names. REQUIRES: `disk_changes` is held.
+    Result<> unshare() {
+        if (!has_other_names()) return {};
+
+        // Nobody reads what is written to a file that was removed.
+        const fs::path name = present_name(fd_.get());
+        const auto own =
+            name.empty() ? Descriptor(::memfd_create("removed", MFD_CLOEXEC)) : replace_by_copy(name);
+        if (!own) return own.error();
+        if (::dup3(own->get(), fd_.get(), O_CLOEXEC) < 0) return io_error("copy", path_, errno);
+        return {};
+    }
+
     Descriptor fd_;
     fs::path path_;
+    std::atomic<std::uint64_t> unshared_in_epoch_ = 0;
 };
 
 class FileLock final : public Lock {
@@ -148,7 +218,24 @@ std::shared_ptr<File> adopt_file(Descriptor fd, fs::path path) {
     return std::make_shared<PosixFile>(std::move(fd), std::move(path));
 }
 
+WritePause::WritePause() {
+    disk_changes.lock();
+    ++link_epoch;
+}
+
+WritePause::~WritePause() {
+    disk_changes.unlock();
+}
+
 Result<std::shared_ptr<File>> PosixDisk::open(const fs::path& path, OpenMode mode) {
+    std::shared_lock change(disk_changes, std::defer_lock);
+    if (mode != OpenMode::read) change.lock();
+
+    struct stat info{};
+    if (mode == OpenMode::truncate && ::stat(path.c_str(), &info) == 0 && S_ISREG(info.st_mode) &&
+        info.st_nlink > 1 && ::unlink(path.c_str()) != 0)
+        return io_error("replace", path, errno);
+
     int flags = O_CLOEXEC;
     flags |= mode == OpenMode::read ? O_RDONLY : O_RDWR;
     if (mode == OpenMode::create || mode == OpenMode::truncate) flags |= O_CREAT;
@@ -197,6 +284,7 @@ Result<std::vector<DirectoryEntry>> PosixDisk::list_with_sizes(const fs::path& f
 }
 
 Result<> PosixDisk::make_folder(const fs::path& folder) {
+    const std::shared_lock change(disk_changes);
     if (::mkdir(folder.c_str(), 0700) == 0) return {};
     std::error_code code;
     if (fs::create_directories(folder, code)) fs::permissions(folder, fs::perms::owner_all, code);
@@ -205,11 +293,13 @@ Result<> PosixDisk::make_folder(const fs::path& folder) {
 }
 
 Result<> PosixDisk::rename(const fs::path& from, const fs::path& to) {
+    const std::shared_lock change(disk_changes);
     if (::rename(from.c_str(), to.c_str()) != 0) return io_error("rename", from, errno);
     return {};
 }
 
 Result<> PosixDisk::remove(const fs::path& path) {
+    const std::shared_lock change(disk_changes);
     if (::remove(path.c_str()) != 0 && errno != ENOENT) return io_error("remove", path, errno);
     return {};
 }

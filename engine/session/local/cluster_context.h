@@ -65,6 +65,7 @@ struct ClusterContext {
 
     api::ClusterRow row;
     base::Uuid cluster_id;
+    base::TimestampMs restored_ms = 0; ///< As in node::Config.
     Addresses addresses;
     NodePlan plan;
     std::string public_host; ///< Empty if the cluster listens on loopback only.

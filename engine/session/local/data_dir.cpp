@@ -3,6 +3,7 @@
 #include "platform/files.h"
 #include "platform/private_files.h"
 #include "session/local/control/remote_access.h"
+#include "session/local/snapshots/snapshot_store.h"
 #include "session/local/topology/data_format.h"
 #include "session/local/topology/node_list.h"
 
@@ -54,6 +55,7 @@ base::Result<DataDirLock> DataDir::lock() const {
     auto folder = disk_.lock(path_ / ".lock");
     if (!folder) return folder.error();
     held.folder = std::move(*folder);
+    if (const auto whole = SnapshotStore(path_).finish_install(); !whole) return whole.error();
     const auto entries = disk_.list(path_);
     if (!entries) return entries.error();
     for (const auto& entry : *entries) {
@@ -126,7 +128,8 @@ std::size_t DataDir::controller_folders() const {
 
 base::Result<std::size_t> DataDir::controllers() const {
     const auto list = load_node_list(disk_, path_);
-    if (!list) return controller_folders(); // The folder is new, or the list will be rewritten.
+    // The folder is new or from a snapshot file, or the list will be rewritten.
+    if (!list || list->nodes.empty()) return controller_folders();
 
     std::size_t known = 0;
     std::vector<std::string> missing;

@@ -76,6 +76,15 @@ void Lifecycle::start(api::RequestId request_id, const api::StartCluster& comman
     attempt_start();
 }
 
+void Lifecycle::restart(api::RequestId request_id, std::function<void()> replace_data) {
+    start_requests_.push_back(request_id);
+    replace_data_ = std::move(replace_data);
+    retrying_ = true;
+
+    set_state(api::ClusterState::starting);
+    tear_down();
+}
+
 void Lifecycle::attempt_start() {
     cluster_.waits.open();
     failure_.reset();
@@ -344,6 +353,12 @@ void Lifecycle::finish_stop() {
 
     for (ClusterService* service : reversed(cluster_.services)) service->on_stopped();
     planner_.release_addresses();
+    if (const auto replace_data = std::exchange(replace_data_, {}); replace_data && retrying_) {
+        replace_data();
+        data_dir_lock_ = {};
+        stop_step_.reset();
+        planner_.reset(false);
+    }
     if (std::exchange(retrying_, false)) return attempt_start();
 
     const bool failed = failure_ && failure_->code != ErrorCode::none;

@@ -24,6 +24,9 @@ public:
     void publish_initial_state();
     /// Stops the cluster if it runs. Then `on_stopped` is called, even if it did not.
     void stop();
+    /// Stops the nodes, calls `replace_data` with the data folder still locked, and starts them again. The
+    /// request gets the response of StartCluster. REQUIRES: the cluster is running.
+    void restart(api::RequestId request_id, std::function<void()> replace_data);
 
 private:
     using Step = void (Lifecycle::*)();
@@ -59,6 +62,7 @@ private:
     DocumentService& document_;
     admin::AdminService& admin_;
     std::function<void()> on_stopped_;
+    std::function<void()> replace_data_; ///< Set during the teardown of restart().
     NodePlanner planner_;
     LayoutService layout_service_{cluster_, approvals_, encryption_, planner_};
     DataDirLock data_dir_lock_; ///< Held from the start of the cluster until it has stopped.
@@ -66,7 +70,7 @@ private:
     std::vector<api::RequestId> stop_requests_;
     std::optional<base::Error> failure_; ///< The code `none` means that the start was cancelled by a stop.
     bool step_in_progress_ = false;
-    bool retrying_ = false; ///< After the teardown, the start is repeated with other addresses.
+    bool retrying_ = false; ///< After the teardown, the cluster starts again.
     bool findings_reported_ = false;
     std::shared_ptr<const void> stop_step_; ///< From platform::shutdown_step().
     net::Timer tick_timer_;                 ///< Runs watch_free_space() during the start, and then tick().

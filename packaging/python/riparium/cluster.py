@@ -114,6 +114,7 @@ class Cluster:
         preset: Literal['single', 'dev', 'ha', 'ha6'] | None = None,
         *,
         file: str | os.PathLike[str] | None = None,
+        snapshot: str | os.PathLike[str] | None = None,
         topics: Sequence[str] = (),
         listeners: Sequence[Listener] = (),
         config: Mapping[str, object] | None = None,
@@ -128,6 +129,7 @@ class Cluster:
         options = _flags(
             preset=preset,
             file=file,
+            snapshot=snapshot,
             listeners=','.join(listeners) or None,
             schema_registry=schema_registry,
             aws=aws,

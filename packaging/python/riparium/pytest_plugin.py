@@ -40,16 +40,17 @@ def _shared_cluster_of(item: pytest.Item) -> Cluster | None:
 
 
 def _options(request: pytest.FixtureRequest) -> dict[str, Any]:
-    """A test's mark overrides single parameters of its class's and its module's. `file` is relative to the
-    test's file.
+    """A test's mark overrides single parameters of its class's and its module's. `file` and `snapshot` are
+    relative to the test's file.
     """
     options: dict[str, Any] = {}
     for mark in reversed(list(request.node.iter_markers('riparium'))):
         if mark.args:
             (options['preset'],) = mark.args
         options.update(mark.kwargs)
-    if options.get('file'):
-        options['file'] = (request.path.parent / options['file']).resolve()
+    for name in 'file', 'snapshot':
+        if options.get(name):
+            options[name] = (request.path.parent / options[name]).resolve()
     return options
 
 

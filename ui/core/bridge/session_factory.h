@@ -34,6 +34,12 @@ struct SessionFactory {
     std::function<void(const QString& document, const QString& dataDir, QObject* context,
                        RemoveCallback done)>
         remove;
+    /// Unpacks an exported snapshot into a new data folder, on a pool thread. Calls `done` if `context` still
+    /// exists.
+    std::function<void(const QString& file, const QString& dataDir, QObject* context,
+                       std::function<void(const base::Result<>&)> done)>
+        importSnapshot;
+
     /// Whether another process is running the cluster. A null function counts as false.
     std::function<bool(const QString& dataDir)> isServed;
     /// Returns N for the loopback range 127.N.0.0/16 that a new cluster would use.

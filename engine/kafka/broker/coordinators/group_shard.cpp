@@ -46,6 +46,7 @@ groups::Settings group_settings(const BrokerContext& broker) {
     settings.max_offset_metadata = static_cast<std::size_t>(integer("offset.metadata.max.bytes"));
     settings.commit_timeout = milliseconds(integer("offsets.commit.timeout.ms"));
     settings.offsets_retention_ms = integer("offsets.retention.minutes") * 60'000;
+    settings.restored_ms = broker.config().restored_ms;
     settings.retention_check = milliseconds(integer("offsets.retention.check.interval.ms"));
 
     const auto number = [&](std::string_view key) { return static_cast<std::int32_t>(integer(key)); };

@@ -16,8 +16,9 @@ using kafka::ErrorCode;
 
 namespace {
 
-storage::LogConfig log_config(const metadata::EffectiveTopicConfig& config) {
+storage::LogConfig log_config(const metadata::EffectiveTopicConfig& config, const PartitionContext& context) {
     storage::LogConfig log;
+    log.restored_ms = context.restored_ms;
     log.segment_bytes = config.segment_bytes;
     log.segment_ms = config.segment_ms;
     log.segment_jitter_ms = config.segment_jitter_ms;
@@ -108,7 +109,7 @@ void Partition::adopt(std::unique_ptr<storage::Log> log) {
 Partition::Effects Partition::configure(const metadata::EffectiveTopicConfig& config) {
     Effects effects;
     config_ = config;
-    if (log_) log_->set_config(log_config(config_));
+    if (log_) log_->set_config(log_config(config_, context_));
     if (leader_)
         add(effects, leader_->set_min_insync_replicas(config_.min_insync_replicas, context_.lag_clock.now()));
     return effects;
@@ -239,7 +240,7 @@ records::ProduceRules Partition::rules(std::int16_t version) const {
 base::Result<storage::Log*> Partition::writable_log() {
     if (context_.dir.offline()) return *context_.dir.offline();
     if (log_) return log_.get();
-    auto made = context_.dir.open_log(name_, id_, log_config(config_));
+    auto made = context_.dir.open_log(name_, id_, log_config(config_, context_));
     if (!made) return made.error();
     log_ = std::move(*made);
     if (leader_) log_->begin_epoch(leader_->epoch());

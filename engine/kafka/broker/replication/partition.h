@@ -57,6 +57,7 @@ struct PartitionContext {
     /// Creates log folders in the background. If null, the first write creates the folder synchronously.
     LogCreator* creator = nullptr;
     const base::Clock& lag_clock = clock; ///< Measures `lag_max`; a broker passes its net::LivenessClock.
+    base::TimestampMs restored_ms = 0;    ///< As in node::Config.
 };
 
 /// Extracts the fields of the partition's metadata that replication needs.

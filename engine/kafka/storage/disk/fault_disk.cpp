@@ -100,6 +100,7 @@ public:
     }
     Result<std::uint64_t> size() override { return file_->size(); }
     int descriptor() const override { return file_->descriptor(); }
+    bool is_shared() override { return file_->is_shared(); }
 
 private:
     bool faulty() const { return disk_.faulty_.load(std::memory_order_relaxed); }

@@ -34,6 +34,7 @@ public:
     Result<> truncate(std::uint64_t size) override { return file_->truncate(size); }
     Result<std::uint64_t> size() override { return file_->size(); }
     int descriptor() const override { return file_->descriptor(); }
+    bool is_shared() override { return file_->is_shared(); }
 
 private:
     static void count(MeteredDisk::Use& use, std::size_t bytes, base::Instant begun) {

@@ -8,6 +8,7 @@
 #include <archive_entry.h>
 #include <clocale>
 #include <fmt/format.h>
+#include <fstream>
 #include <memory>
 #include <span>
 
@@ -23,7 +24,9 @@ RIPARIUM_LAZY_SYMBOLS(libarchive, archive_entry_filetype, archive_entry_free, ar
                       archive_read_support_filter_gzip, archive_read_support_format_tar,
                       archive_read_support_format_zip_seekable, archive_write_close, archive_write_data,
                       archive_write_free, archive_write_header, archive_write_new,
-                      archive_write_open_filename, archive_write_set_format_zip)
+                      archive_write_open_filename, archive_write_set_format_zip,
+                      archive_read_support_filter_lz4, archive_write_add_filter_lz4,
+                      archive_write_set_format_pax_restricted, archive_write_set_options)
 
 namespace fs = std::filesystem;
 using ArchiveHandle = std::unique_ptr<archive, int (*)(archive*)>;
@@ -68,6 +71,33 @@ base::Result<> read_entry(archive* reader, std::int64_t remaining, std::span<cha
     return install_error("was not read, because the operation was cancelled");
 }
 
+/// Throws std::filesystem::filesystem_error. REQUIRES: libarchive is loaded.
+class ArchiveWriter {
+public:
+    explicit ArchiveWriter(const fs::path& file) : file_(file) {}
+
+    archive* get() const { return handle_.get(); }
+    void check(la_ssize_t status) const {
+        if (status < 0)
+            throw fs::filesystem_error("write", file_, {archive_errno(get()), std::generic_category()});
+    }
+
+    void open() const { check(archive_write_open_filename(get(), file_.c_str())); }
+    void begin_entry(const std::string& path, std::int64_t bytes) const {
+        const std::unique_ptr<archive_entry, void (*)(archive_entry*)> header(archive_entry_new(),
+                                                                              archive_entry_free);
+        archive_entry_set_pathname(header.get(), path.c_str());
+        archive_entry_set_mode(header.get(), AE_IFREG | 0644);
+        archive_entry_set_size(header.get(), bytes);
+        check(archive_write_header(get(), header.get()));
+    }
+    void write(std::string_view part) const { check(archive_write_data(get(), part.data(), part.size())); }
+
+private:
+    fs::path file_;
+    ArchiveHandle handle_{archive_write_new(), archive_write_free};
+};
+
 } // namespace
 
 base::Result<> read_archive(const fs::path& file, ArchiveFormats formats, ArchiveBudget& budget,
@@ -80,11 +110,11 @@ base::Result<> read_archive(const fs::path& file, ArchiveFormats formats, Archiv
     const ArchiveHandle handle(archive_read_new(), archive_read_free);
     archive* const reader = handle.get();
 
-    archive_read_support_format_zip_seekable(reader); // Java too needs the central directory.
-    if (formats == ArchiveFormats::zip_or_tar) {
-        archive_read_support_format_tar(reader);
-        archive_read_support_filter_gzip(reader);
-    }
+    // Java too needs the central directory.
+    if (formats != ArchiveFormats::tar_lz4) archive_read_support_format_zip_seekable(reader);
+    if (formats != ArchiveFormats::zip) archive_read_support_format_tar(reader);
+    if (formats == ArchiveFormats::zip_or_tar) archive_read_support_filter_gzip(reader);
+    if (formats == ArchiveFormats::tar_lz4) archive_read_support_filter_lz4(reader);
 
     if (archive_read_open_filename(reader, file.c_str(), 64 << 10) != ARCHIVE_OK)
         return corrupt_archive(reader);
@@ -115,29 +145,47 @@ base::Result<> read_archive(const fs::path& file, ArchiveFormats formats, Archiv
 base::Result<> write_jar(const fs::path& file, const std::map<std::string, std::string>& entries) {
     if (const auto loaded = libarchive.load(); !loaded) return loaded;
 
-    const ArchiveHandle handle(archive_write_new(), archive_write_free);
-    archive* const writer = handle.get();
-
-    const auto check = [&](la_ssize_t status) {
-        if (status < 0)
-            throw fs::filesystem_error("write", file, {archive_errno(writer), std::generic_category()});
-    };
-
-    check(archive_write_set_format_zip(writer));
-    check(archive_write_open_filename(writer, file.c_str()));
+    const ArchiveWriter writer(file);
+    writer.check(archive_write_set_format_zip(writer.get()));
+    writer.open();
 
     for (const auto& [path, content] : entries) {
-        const std::unique_ptr<archive_entry, void (*)(archive_entry*)> header(archive_entry_new(),
-                                                                              archive_entry_free);
-        archive_entry_set_pathname(header.get(), path.c_str());
-        archive_entry_set_mode(header.get(), AE_IFREG | 0644);
-        archive_entry_set_size(header.get(), std::ssize(content));
-
-        check(archive_write_header(writer, header.get()));
-        check(archive_write_data(writer, content.data(), content.size()));
+        writer.begin_entry(path, std::ssize(content));
+        writer.write(content);
     }
 
-    check(archive_write_close(writer));
+    writer.check(archive_write_close(writer.get()));
+    return {};
+}
+
+base::Result<> write_tar(const fs::path& file, const std::vector<std::pair<std::string, fs::path>>& entries,
+                         const std::stop_token& stop) {
+    if (const auto loaded = libarchive.load(); !loaded) return loaded;
+
+    const ArchiveWriter writer(file);
+    writer.check(archive_write_set_format_pax_restricted(writer.get()));
+    writer.check(archive_write_add_filter_lz4(writer.get()));
+    writer.check(archive_write_set_options(writer.get(), "lz4:block-checksum,lz4:!stream-checksum"));
+    writer.open();
+
+    std::string buffer(1 << 20, '\0');
+    for (const auto& [path, source] : entries) {
+        auto remaining = static_cast<std::int64_t>(fs::file_size(source));
+        writer.begin_entry(path, remaining);
+
+        std::ifstream input(source, std::ios::binary);
+        while (remaining > 0) {
+            if (stop.stop_requested()) return base::Error(base::ErrorCategory::aborted, "It was cancelled.");
+
+            const std::int64_t count = std::min<std::int64_t>(remaining, std::ssize(buffer));
+            if (!input.read(buffer.data(), count))
+                throw fs::filesystem_error("read", source, std::make_error_code(std::errc::io_error));
+            writer.write({buffer.data(), static_cast<std::size_t>(count)});
+            remaining -= count;
+        }
+    }
+
+    writer.check(archive_write_close(writer.get()));
     return {};
 }
 

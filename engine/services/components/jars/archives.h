@@ -1,4 +1,5 @@
-// Reads untrusted ZIP and tar archives, and writes jars, with libarchive. Any thread that may block.
+// Reads untrusted ZIP and tar archives, and writes jars and tar files, with libarchive. Any thread that may
+// block.
 #pragma once
 
 #include "base/result.h"
@@ -7,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <stop_token>
+#include <vector>
 
 namespace components {
 
@@ -25,7 +27,7 @@ struct ArchiveBudget {
     std::int64_t entries = 0;
 };
 
-enum class ArchiveFormats { zip, zip_or_tar };
+enum class ArchiveFormats { zip, zip_or_tar, tar_lz4 };
 
 /// Calls `visit` for each entry until it fails. The message of another error is a predicate for the archive's
 /// name, such as "is corrupt (Truncated input file)".
@@ -37,5 +39,11 @@ base::Result<> read_archive(const std::filesystem::path& file, ArchiveFormats fo
 /// std::filesystem::filesystem_error if the file cannot be written.
 base::Result<> write_jar(const std::filesystem::path& file,
                          const std::map<std::string, std::string>& entries);
+
+/// Writes the format `tar_lz4`, with a checksum for each block. `entries` has each path in the archive, with
+/// the file to store there. Throws std::filesystem::filesystem_error if a file cannot be read or written.
+base::Result<> write_tar(const std::filesystem::path& file,
+                         const std::vector<std::pair<std::string, std::filesystem::path>>& entries,
+                         const std::stop_token& stop);
 
 } // namespace components

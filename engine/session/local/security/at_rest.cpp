@@ -8,6 +8,7 @@
 #include "platform/private_files.h"
 #include "session/contexts/context_store.h"
 #include "session/local/data_dir.h"
+#include "session/local/snapshots/snapshot_store.h"
 #include "session/local/tiered/remote_encryption.h"
 
 #include <fmt/format.h>
@@ -29,6 +30,18 @@ bool is_inside_folder(const fs::path& file, const fs::path& folder) {
          up = up.parent_path())
         if (fs::equivalent(up, folder, error)) return true;
     return false;
+}
+
+/// A snapshot keeps its files as they are, so it would stay unencrypted, or lose its keys.
+base::Result<> check_no_snapshots(const fs::path& data_dir) {
+    const auto snapshots = SnapshotStore(data_dir).list();
+    if (snapshots.empty()) return {};
+
+    return Error(
+        ErrorCategory::refused,
+        fmt::format("Encryption cannot be switched on or off while the cluster has snapshots, such as {}. "
+                    "Delete them first.",
+                    snapshots.front().name));
 }
 
 /// The window's drafts are unencrypted records. The empty files are the locks of open windows.
@@ -117,6 +130,7 @@ base::Result<crypto::Keyring> AtRest::read() const {
 base::Result<crypto::Keyring> AtRest::open() const {
     if (is_encrypted()) return read();
     if (const auto whole = check_keyring(); !whole) return whole.error();
+    if (const auto alone = check_no_snapshots(data_dir_); !alone) return alone.error();
     if (const auto reachable = check_remote_objects_reachable(data_dir_); !reachable)
         return reachable.error();
 
@@ -429,6 +443,13 @@ std::map<std::uint32_t, std::int64_t> AtRest::files_by_key(std::string_view node
 }
 
 base::Result<> AtRest::check_unused(std::uint32_t key) const {
+    for (const api::Snapshot& snapshot : SnapshotStore(data_dir_).list()) {
+        if (AtRest(data_dir_ / snapshots_folder / snapshot.name, {}, clock_).files_by_key().contains(key)) {
+            return Error(ErrorCategory::refused,
+                         fmt::format("The snapshot {} needs key {}. Delete it first.", snapshot.name, key));
+        }
+    }
+
     auto files = files_by_key();
     if (files[unreadable] > 0) {
         return Error(ErrorCategory::io,
@@ -481,6 +502,7 @@ base::Result<std::size_t> decrypt_cluster(const fs::path& data_dir, const AtRest
     const auto lock = DataDir(plain, data_dir).lock();
     if (!lock) return lock.error();
     if (!keys.is_encrypted()) return std::size_t{0}; // Another process has already decrypted it.
+    if (const auto alone = check_no_snapshots(data_dir); !alone) return alone.error();
 
     auto ring = keys.open();
     if (!ring) return ring.error();

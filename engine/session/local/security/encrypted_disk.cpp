@@ -49,6 +49,7 @@ public:
     base::Result<> pwritev(std::span<const Bytes> parts, std::uint64_t at) override;
     base::Result<std::size_t> pread(std::span<Byte> into, std::uint64_t at) override;
     base::Result<> fdatasync() override { return underlying_->fdatasync(); }
+    bool is_shared() override { return underlying_->is_shared(); }
     void preallocate(std::uint64_t at, std::uint64_t length) override {
         const std::uint64_t begin = SealedBlocks::stored_size(at);
         underlying_->preallocate(begin, SealedBlocks::stored_size(at + length) - begin);

@@ -103,6 +103,7 @@ base::Result<> SecurityService::configure_node(node::Config& node) {
     node.network_rules = cluster_.network_rules;
     node.reserved_names = cluster_.reserved_names;
     node.unreported_client = cluster_.options.unreported_client;
+    node.restored_ms = cluster_.restored_ms;
     node.account = account_.account();
     add_public_listeners(node, cluster_.layout.listeners, cluster_.public_host);
     if (auto done = advertise_listeners(node, cluster_.layout, cluster_.options.published); !done)

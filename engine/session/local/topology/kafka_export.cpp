@@ -8,6 +8,7 @@
 #include "session/local/data_dir.h"
 #include "session/local/security/at_rest.h"
 #include "session/local/security/secrets.h"
+#include "session/local/snapshots/snapshot_store.h"
 #include "session/local/topology/metadata_scan.h"
 #include "session/local/topology/timings.h"
 
@@ -296,6 +297,12 @@ Result<api::ExportKafkaResponse> write_kafka_export(platform::Disk& disk, const 
     }
     if (const auto supported = check_kafka_can_start(disk, *list, data_dir); !supported)
         return supported.error();
+
+    if (!SnapshotStore(data_dir).list().empty()) {
+        return Error(ErrorCategory::refused,
+                     "Apache Kafka would append to the segments that this cluster shares "
+                     "with its snapshots. Delete the snapshots first.");
+    }
 
     const auto tiered_topics = restore_remote_segments(disk, data_dir, options);
     if (!tiered_topics) return tiered_topics.error();

@@ -86,6 +86,8 @@ NodeList read(const json::value& from) {
     if (const json::value* id = from.as_object().if_contains("cluster_id"))
         list.cluster_id = json::value_to<std::string>(*id);
 
+    if (const json::value* time = from.as_object().if_contains("restored_ms"))
+        list.restored_ms = time->to_number<std::int64_t>();
     list.layout = read_layout(from, "layout");
     list.document = read_layout(from, "document");
     if (const json::value* file = from.as_object().if_contains("document_file"))
@@ -148,6 +150,7 @@ Result<> save_node_list(platform::Disk& disk, const std::filesystem::path& data_
                       {"nodes", std::move(nodes)},
                       {"settings", std::move(settings)}};
     root["cluster_id"] = list.cluster_id;
+    if (list.restored_ms > 0) root["restored_ms"] = list.restored_ms;
     if (list.layout) root["layout"] = json::parse(print_document(*list.layout));
     if (list.document) root["document"] = json::parse(print_document(*list.document));
     if (!list.document_file.empty()) root["document_file"] = list.document_file;

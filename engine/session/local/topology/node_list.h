@@ -27,6 +27,7 @@ struct NodeList {
     std::optional<api::ClusterLayout> document;               ///< The document or preset at that time.
     std::string document_file;                                ///< An absolute path; empty without a document.
     std::set<std::string> document_keys;                      ///< The keys that the document named.
+    std::int64_t restored_ms = 0; ///< When a snapshot was last restored. Saving 0 keeps the stored time.
 };
 
 NodeList node_list_of(const api::ClusterLayout& layout, const NodePlan& plan);

@@ -66,6 +66,11 @@ public final class RipariumCluster
         return new RipariumCluster().withOptions("--file", path);
     }
 
+    /** A cluster with the data of an exported snapshot. The path is relative to the working directory. */
+    public static RipariumCluster snapshot(String path) {
+        return new RipariumCluster().withOptions("--snapshot", path);
+    }
+
     /**
      * Creates topics at the start. Each is written as "orders:6", or as "orders:6:3" with a replication
      * factor.
