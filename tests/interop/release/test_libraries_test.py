@@ -14,16 +14,17 @@ class TestLibraries(SuiteTest):
     def test_pytest(self):
         selection = 'not (killed or scenarios or test_faults or iam)'
         self.check_suite(
-            '1 failed, 7 passed, 4 deselected, 2 xfailed(?!.*error)', *PYTEST, '-k', selection, logs=2
+            '1 failed, 9 passed, 4 deselected, 2 xfailed(?!.*error)', *PYTEST, '-k', selection, logs=2
         )
 
     def test_junit(self):
         junit = junit_command(pathlib.Path(self.enterContext(Folder())), SUITES / 'ExtensionSuite.java')
         self.check_suite(
-            r'(?s) 0 containers failed.* 1 tests successful.* 1 tests failed',
+            r'(?s) 0 containers failed.* 2 tests successful.* 1 tests failed',
             *junit,
             '--select-class=ExtensionSuite$Failing',
             '--select-class=ExtensionSuite$WholeRun',
+            '--select-class=ExtensionSuite$FromSnapshot',
             logs=1,
         )
 

@@ -23,6 +23,16 @@ class ExtensionSuite {
         }
     }
 
+    static class FromSnapshot {
+        @RegisterExtension
+        RipariumCluster kafka = RipariumCluster.snapshot("../../../data/snapshots/1.riparium-snapshot");
+
+        @Test
+        void theTopicHasItsRecords() throws Exception {
+            assertEquals("offset 3", write(kafka.clientProperties(Listener.PLAINTEXT), "orders"));
+        }
+    }
+
     static class Fresh {
         @RegisterExtension
         RipariumCluster kafka = RipariumCluster.file("shop.yaml").withAwsIdentity("checkout");

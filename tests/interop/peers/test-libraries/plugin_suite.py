@@ -63,6 +63,14 @@ def test_iam(kafka_cluster):
     assert write(kafka_cluster.confluent_config('iam'), 'payments') == 'TOPIC_AUTHORIZATION_FAILED'
 
 
+@pytest.mark.riparium(None, topics=[], snapshot='../../../data/snapshots/1.riparium-snapshot')
+@pytest.mark.parametrize('repetition', [1, 2])
+def test_every_test_starts_from_the_snapshot(kafka_cluster, repetition):
+    producer = KafkaProducer(**kafka_cluster.kafka_python_config())
+    assert producer.send('orders', b'v').get(30).offset == 3
+    producer.close()
+
+
 def test_the_environment_is_restored():
     assert os.environ['AWS_PROFILE'] == 'production' and 'KAFKA_BOOTSTRAP_SERVERS' not in os.environ
 
