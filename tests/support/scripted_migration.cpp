@@ -45,6 +45,8 @@ bool ScriptedSession::run_resources(api::RequestId request_id, const api::Comman
             {name, row.partitions, static_cast<std::int16_t>(row.replication_factor), overrides_[name], {}});
     }
 
+    for (const auto& [key, row] : partitions_) dump.placement[key.topic].replicas.push_back(row.replicas);
+
     dump.resources.users.emplace();
     for (const api::User& user : users_)
         dump.resources.users->push_back({user.name, api::ScramMechanism::sha_512, {}, std::nullopt});

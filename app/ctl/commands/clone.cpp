@@ -1,10 +1,8 @@
 // ripariumctl cluster clone: creates a local cluster that resembles another one.
 
 #include "api/commands/lifecycle_commands.h"
-#include "api/commands/metadata_commands.h"
 #include "api/documents/dump_gaps.h"
-#include "api/documents/resource_diff.h"
-#include "api/rows/internal.h"
+#include "api/documents/placement.h"
 #include "api/rows/schema_registry_row.h"
 #include "app/cluster_copy.h"
 #include "app/ctl/blocking_session.h"
@@ -36,13 +34,14 @@ std::filesystem::path clone_file_at(const std::filesystem::path& destination) {
 }
 
 struct ClonedRecords {
-    std::int64_t copied = 0, left_out = 0;
+    std::int64_t copied = 0, left_out = 0, groups = 0;
 };
 
 base::Result<ClonedRecords> copy_newest_records(const api::ClusterRef& source, const std::string& data_dir,
                                                 api::CopyOptions options) {
     if (options.newest_records > 0) options.topic_patterns = {".*"};
     options.verify = false;
+    options.fills_clone = true;
 
     CopyReporter reporter;
     std::stop_source stop;
@@ -55,35 +54,15 @@ base::Result<ClonedRecords> copy_newest_records(const api::ClusterRef& source, c
     reporter.update(end);
     if (end.phase != api::CopyPhase::finished) return base::Error(base::ErrorCategory::other, end.failure);
 
-    ClonedRecords records{.copied = copied_records(end)};
+    ClonedRecords records{.copied = copied_records(end), .groups = end.groups};
     for (const api::TopicCopyProgress& topic : end.topics) records.left_out += topic.skipped;
     return records;
 }
 
-/// Fails if records are in an offline partition, for which the copy would wait for minutes.
-base::Result<> check_records_readable(BlockingSession& source) {
-    const auto listed = source.request(api::DescribeTopics{});
-    if (!listed) return listed.error();
-
-    for (const api::TopicMetadata& topic : listed->topics) {
-        if (topic.internal || api::is_internal_topic(topic.name)) continue;
-
-        for (const api::PartitionMetadata& partition : topic.partitions) {
-            if (partition.leader < 0) {
-                return base::Error(kafka::ErrorCode::leader_not_available,
-                                   fmt::format("The records of {}-{} cannot be read, because it is offline "
-                                               "(LEADER_NOT_AVAILABLE). Try again later, or omit --records.",
-                                               topic.name, partition.index));
-            }
-        }
-    }
-    return {};
-}
-
 /// Starts the clone once, which creates its resources, and stops it again.
-base::Result<ClonedRecords> populate_clone(const std::filesystem::path& file,
-                                           const api::ClusterLayout& layout, const api::ClusterRef& source,
-                                           const api::CopyOptions& copy, const std::string& master_key) {
+base::Result<ClonedRecords> populate_clone(const std::filesystem::path& file, const api::LocalDocument& clone,
+                                           const api::ClusterRef& source, const api::CopyOptions& copy,
+                                           const std::string& master_key) {
     base::log::start(base::log::Level::error);
     local::EmbeddedOptions options;
     options.document = file;
@@ -92,9 +71,17 @@ base::Result<ClonedRecords> populate_clone(const std::filesystem::path& file,
 
     std::optional<ProgressLine> line(std::in_place);
     line->update("Creating the cluster");
-    ClusterRunner runner(layout, options);
+    ClusterRunner runner(*clone.document.layout, options);
     if (const auto started = runner.execute(api::StartCluster{}); !started) return started.error();
+
+    line->update("Placing the replicas");
+    api::ApplyResources place;
+    place.placement = clone.placement;
+    const auto placed = runner.request(std::move(place));
+    if (!placed) return placed.error();
     line.reset();
+    for (const api::ResourceChange& warning : placed->changes)
+        std::cerr << "Warning: " << printable(warning.note) << '\n';
 
     if (copy.newest_records == 0 && !copy.schemas) return ClonedRecords();
     return copy_newest_records(source, options.data_dir.string(), copy);
@@ -130,11 +117,13 @@ void clone_cluster(const Invocation& call) {
     }
 
     auto complete = api::check_complete(*dump, api::DumpUse::clone);
-    if (complete && *records > 0) complete = check_records_readable(session);
+    if (complete && *records > 0) complete = api::check_records_readable(*dump);
     if (!complete)
         throw OneLineFailure(fmt::format("{}: {} No clone was created.", *from, complete.error().detail));
 
-    const api::LocalDocument clone = api::clone_of(*dump, file.stem().string());
+    api::LocalDocument clone = api::clone_of(*dump, file.stem().string());
+    const std::string without_groups = api::omitted_groups_note(*dump, *records > 0);
+    if (!without_groups.empty()) clone.notes.push_back(without_groups);
     for (const std::string& warning : dump->warnings) std::cerr << "Warning: " << printable(warning) << '\n';
     for (const std::string& note : clone.notes) std::cerr << "Note: " << printable(note) << '\n';
 
@@ -147,9 +136,10 @@ void clone_cluster(const Invocation& call) {
     api::CopyOptions copy;
     copy.schemas = clone.document.layout->features.is_enabled(api::schema_registry_setting);
     copy.newest_records = topics.empty() ? 0 : *records;
+    copy.groups = copy.newest_records > 0 && without_groups.empty();
     copy.masks = call.values("--mask");
     copy.kept_fields = call.values("--keep");
-    const auto copied = populate_clone(file, *clone.document.layout, source, copy, master_key);
+    const auto copied = populate_clone(file, clone, source, copy, master_key);
     if (!copied || is_copy_interrupted()) {
         const std::string cause = is_copy_interrupted() ? "Interrupted." : printable(copied.error().detail);
         const bool removed = local::delete_cluster_files(file, data_dir).has_value();
@@ -160,10 +150,12 @@ void clone_cluster(const Invocation& call) {
 
     const std::string left_out =
         copied->left_out > 0 ? ", and left out " + pluralize(copied->left_out, "record") : "";
+    const std::string groups =
+        copied->groups > 0 ? ", with the offsets of " + pluralize(copied->groups, "group") : "";
     const std::string key_option = master_key.empty() ? "" : " --master-key " + master_key;
-    report_done(fmt::format("Cloned {} and {}{}. Start the cluster with: ripariumctl serve {}{}",
+    report_done(fmt::format("Cloned {} and {}{}{}. Start the cluster with: ripariumctl serve {}{}",
                             pluralize(std::ssize(topics), "topic"), pluralize(copied->copied, "record"),
-                            left_out, file.string(), key_option));
+                            groups, left_out, file.string(), key_option));
 }
 
 } // namespace
@@ -172,12 +164,13 @@ Commands clone_commands() {
     return {
         {"cluster clone",
          "FILE",
-         "Create a local cluster with another cluster's AZs, topics, configs and ACLs",
+         "Create a local cluster with another cluster's brokers, topics, placement and ACLs",
          Target::no_cluster,
          clone_cluster,
          {{"--from", "CLUSTER",
            "The cluster to clone: a context, a data folder or the name of a running cluster"},
-          {"--records", "N", "Also copy the newest N records of each topic"},
+          {"--records", "N",
+           "Also copy the newest N records of each topic, and each group's lag within them"},
           {"--master-key", "FILE",
            "Encrypt the clone with the master key in this file (created if missing). "
            "Required if the source is an encrypted local cluster"},
@@ -187,7 +180,8 @@ Commands clone_commands() {
            true},
           {"--mask", "FIELD", "Replace this field of the records with a pseudonym, as copy does", true}},
          "FILE is the cluster file to create, or a folder for it. The data is stored next to that file. "
-         "The source is only read. Schemas are copied with their IDs. "
+         "The source is only read. The clone keeps the broker IDs, racks, replicas and preferred leaders, "
+         "and the command lists what had to differ. Schemas are copied with their IDs. "
          "Users are not cloned, because their passwords cannot be read.\n"
          "  ripariumctl cluster clone --from production rehearsal.yaml --records 1000 --keep status --keep "
          "total"},

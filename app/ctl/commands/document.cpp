@@ -2,6 +2,7 @@
 
 #include "session/local/topology/document.h"
 #include "api/documents/dump_gaps.h"
+#include "api/documents/placement.h"
 #include "api/documents/resource_diff.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/cluster_reference.h"
@@ -18,6 +19,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <iostream>
 
 namespace ctl {
@@ -273,6 +275,19 @@ base::Result<ComparedCluster> resources_named(const Invocation& call, const std:
     return ComparedCluster{std::move(dump->resources), api::brokers_of(*dump)};
 }
 
+/// Unrelated clusters nearly always differ in their placement, so it counts only with --placement.
+std::string placement_summary(const api::PlacementDifferences& placement) {
+    std::int64_t partitions = 0;
+    for (const api::ResourceChange& topic : placement.topics) partitions += std::ssize(topic.fields);
+
+    std::vector<std::string> parts;
+    if (!placement.brokers.empty()) parts.push_back(pluralize(std::ssize(placement.brokers), "broker"));
+    if (partitions > 0) parts.push_back(pluralize(partitions, "partition"));
+    if (parts.empty()) return {};
+    return fmt::format("The placement of {} differs. To compare it too, add --placement.",
+                       fmt::join(parts, " and "));
+}
+
 /// Returns whether they are the same.
 bool compare_clusters(const Invocation& call) {
     const auto a = unwrap<OneLineFailure>(resources_named(call, call.arguments[0]));
@@ -293,12 +308,31 @@ bool compare_clusters(const Invocation& call) {
     warn_if_one_sided("mappings", a.mappings, b.mappings);
     warn_if_one_sided("Firehose streams", a.firehose, b.firehose);
 
-    const ChangeList changes = api::compare_resources(a, b);
+    ChangeList changes = api::compare_resources(a, b);
     std::vector<api::FieldChange> brokers;
-    if (a.brokers && b.brokers) brokers = api::compare_brokers(*a.brokers, *b.brokers);
+    api::PlacementDifferences placement;
+    if (a.brokers && b.brokers) {
+        brokers = api::compare_brokers(*a.brokers, *b.brokers);
+        placement = api::compare_placement(*a.brokers, *b.brokers);
+    }
+
+    const std::string unlisted = call.has("--placement") ? "" : placement_summary(placement);
+    if (!unlisted.empty()) std::cerr << "Note: " << unlisted << '\n';
+    if (call.has("--placement")) {
+        if (!a.brokers || !b.brokers || a.brokers->is_document || b.brokers->is_document)
+            throw UsageError("--placement requires two clusters, because a file has no placement.");
+        if (!placement.renumbered.empty()) {
+            std::cerr << "Note: These brokers count as the same: "
+                      << api::broker_ids_text(placement.renumbered) << ".\n";
+        }
+
+        api::merge_placement(placement, changes);
+        brokers.append_range(placement.brokers);
+    }
+
     const bool is_same = changes.empty() && brokers.empty();
     if (is_same && !call.wants_json()) {
-        report_done("No differences.");
+        report_done(unlisted.empty() ? "No differences." : "No other differences.");
         return true;
     }
 
@@ -371,13 +405,16 @@ Commands document_commands() {
          "Show the differences between two clusters or cluster files",
          Target::no_cluster,
          exit_like_diff<compare_clusters>,
-         {output_option, allow_incomplete},
+         {{"--placement", "", "Also compare the AZ of each broker, and the replicas of each partition"},
+          output_option,
+          allow_incomplete},
          "Each CLUSTER is a context, the name or data folder of a running cluster, `local`, "
          "or a cluster file. "
          "Topics, users, ACLs, quotas, the latest schemas, the number of brokers in each AZ, "
          "and the broker settings that affect clients are compared. "
          "The exit code is 0 without differences, 1 with differences and 2 after an error.\n"
          "  ripariumctl cluster compare staging production\n"
+         "  ripariumctl cluster compare production rehearsal.data --placement\n"
          "  ripariumctl cluster compare local shop.yaml"},
 
         {"cluster validate",

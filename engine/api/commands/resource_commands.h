@@ -99,6 +99,15 @@ struct ClusterDocument {
     ClusterResources resources;
 };
 
+struct TopicPlacement {
+    /// By partition, the brokers that hold its replicas. The first is the preferred leader.
+    std::vector<std::vector<std::int32_t>> replicas;
+    /// Only of a coordinator's topic, which has no TopicSpec: the overrides that decide its availability.
+    std::map<std::string, std::string> config{};
+};
+/// By topic. Documents do not store it.
+using ReplicaPlacement = std::map<std::string, TopicPlacement>;
+
 enum class ResourceType {
     topic,
     user,
@@ -175,6 +184,8 @@ struct ApplyResources {
     std::optional<std::vector<ResourceChange>> confirmed;
     /// Accepts an existing topic that has more partitions or another replication factor than declared.
     bool tolerate_drift = false;
+    /// Only for a new clone. The replicas are moved there last, and no plan shows that.
+    ReplicaPlacement placement{};
 
     Impact impact() const;
     Refresh refresh() const { return {{PollKind::metadata, PollKind::topic_configs}, ""}; }
@@ -190,6 +201,14 @@ struct DumpGap {
     std::string message;
 };
 
+/// How a cluster deviates from its placement at the moment. Partitions are named like "orders-0".
+struct PlacementStatus {
+    std::vector<std::int32_t> offline_brokers;
+    /// Only of the declarable topics and of the coordinators' topics.
+    std::vector<std::string> offline, under_replicated, led_by_other_replica, reassigning;
+    std::vector<std::string> unread; ///< Sentences about the details of the placement that are unknown.
+};
+
 struct ResourcesResponse {
     ClusterResources resources;
     /// The brokers by rack, as the cluster reports them. It need not be a valid layout for a local cluster.
@@ -200,6 +219,10 @@ struct ResourcesResponse {
     /// By topic, the keys of the overrides that a local cluster would reject.
     std::map<std::string, std::vector<std::string>> foreign_configs{};
     std::vector<DumpGap> gaps{}; ///< See check_complete() in api/documents/dump_gaps.h.
+    /// Includes the internal topics. A moving partition has the replicas from before its reassignment.
+    ReplicaPlacement placement{};
+    PlacementStatus status{};
+    bool brokers_are_controllers = false; ///< KRaft's combined mode.
 };
 struct PlanResponse {
     std::vector<ResourceChange> changes;

@@ -20,6 +20,9 @@ struct CopyOptions {
     std::vector<std::string> masks{}; ///< The fields to replace with pseudonyms (decision 0144).
     /// If there are any, all other fields, keys and headers are replaced too (decision 0144).
     std::vector<std::string> kept_fields{};
+    /// The target is a new local clone, which keeps the source's min.insync.replicas. Its groups get the lag
+    /// that they had when the copy began.
+    bool fills_clone = false;
 
     bool replaces_fields() const { return !masks.empty() || !kept_fields.empty(); }
 };

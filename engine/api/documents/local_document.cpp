@@ -2,6 +2,7 @@
 
 #include "api/documents/dump_gaps.h"
 #include "api/documents/pipeline_specs.h"
+#include "api/documents/placement.h"
 #include "api/documents/resource_diff.h"
 #include "api/rows/remote_store.h"
 #include "api/rows/schema_registry_row.h"
@@ -16,7 +17,6 @@ namespace api {
 namespace {
 
 constexpr std::size_t local_name_limit = 64;
-constexpr std::int32_t local_broker_id_limit = 99;
 
 /// The prefixes of the broker settings that shape what clients see. The others describe the machines.
 constexpr std::string_view portable_broker_settings[] = {"auto.create.topics.enable",
@@ -96,28 +96,63 @@ std::vector<AzLayout> local_azs(const std::vector<AzLayout>& racks, std::vector<
     return azs;
 }
 
-void fit_brokers(ClusterLayout& layout, std::vector<std::string>& notes) {
-    if (layout.broker_count() > max_local_brokers) {
-        notes.push_back(fmt::format("A local cluster has at most {} brokers, not {}.", max_local_brokers,
-                                    layout.broker_count()));
-    }
+/// Returns the local ID of each broker. One that is left out gets the ID of another in its AZ.
+BrokerIdMap fit_brokers(ClusterLayout& layout, std::vector<std::string>& notes) {
+    const std::size_t original_count = layout.broker_count();
+    std::vector<std::pair<std::int32_t, const AzLayout*>> left_out;
     while (layout.broker_count() > max_local_brokers) {
-        std::ranges::max_element(layout.azs, {}, [](const AzLayout& az) {
-            return az.brokers.size();
-        })->brokers.pop_back();
+        AzLayout& largest =
+            *std::ranges::max_element(layout.azs, {}, [](const AzLayout& az) { return az.brokers.size(); });
+        left_out.emplace_back(largest.brokers.back().id, &largest);
+        largest.brokers.pop_back();
     }
 
-    std::set<std::int32_t> ids;
+    std::set<std::int32_t> kept;
     for (const AzLayout& az : layout.azs)
-        for (const BrokerLayout& broker : az.brokers) ids.insert(broker.id);
-    if (ids.size() == layout.broker_count() && *ids.begin() >= 1 && *ids.rbegin() <= local_broker_id_limit)
-        return;
-
-    std::int32_t id = 0;
+        for (const BrokerLayout& broker : az.brokers) kept.insert(broker.id);
+    BrokerIdMap ids = local_broker_ids(kept);
     for (AzLayout& az : layout.azs)
-        for (BrokerLayout& broker : az.brokers) broker.id = ++id;
-    notes.push_back(fmt::format("The brokers were renumbered, because local broker IDs are 1 to {}.",
-                                local_broker_id_limit));
+        for (BrokerLayout& broker : az.brokers) broker.id = ids.at(broker.id);
+
+    BrokerIdMap renumbered = ids;
+    std::erase_if(renumbered, [](const auto& pair) { return pair.first == pair.second; });
+    if (!renumbered.empty()) {
+        notes.push_back(fmt::format("Local broker IDs are 1 to {}, so these brokers were renumbered "
+                                    "(original = local): {}.",
+                                    max_broker_id, broker_ids_text(renumbered)));
+    }
+
+    BrokerIdMap merged;
+    std::map<const AzLayout*, std::size_t> turns;
+    for (const auto& [id, az] : left_out) merged[id] = az->brokers[turns[az]++ % az->brokers.size()].id;
+    if (!merged.empty()) {
+        notes.push_back(fmt::format("A local cluster has at most {} brokers, not {}, so these share a broker "
+                                    "(original = local): {}.",
+                                    max_local_brokers, original_count, broker_ids_text(merged)));
+    }
+
+    ids.merge(merged);
+    return ids;
+}
+
+void note_renamed_racks(const std::vector<AzLayout>& racks, std::vector<std::string>& notes) {
+    for (const AzLayout& rack : racks) {
+        const std::string name = local_name(rack.name, "a");
+        if (rack.name.empty()) {
+            notes.push_back(fmt::format("The brokers without a rack get the rack {}.", name));
+        } else if (name != rack.name) {
+            notes.push_back(
+                fmt::format("Rack {} is named {}, because of the rules for AZs.", rack.name, name));
+        }
+    }
+}
+
+/// Whether the setting decides how many partitions and replicas a coordinator's topic has and needs.
+bool is_coordinator_setting(std::string_view key) {
+    const auto is_of = [key](const CoordinatorTopic& topic) { return key.starts_with(topic.setting_prefix); };
+    return std::ranges::any_of(coordinator_topics, is_of) &&
+           (key.ends_with(".num.partitions") || key.ends_with(".replication.factor") ||
+            key.ends_with(".min.isr"));
 }
 
 constexpr const char* acl_default_key = "allow.everyone.if.no.acl.found";
@@ -148,8 +183,13 @@ void restrict_like_external(const ResourcesResponse& dump, std::map<std::string,
     if (denies || has_acls) layout.listeners.in_cluster_tls = true;
 }
 
-ClusterLayout closest_layout(const ResourcesResponse& dump, const std::string& name,
-                             std::vector<std::string>& notes) {
+struct FittedLayout {
+    ClusterLayout layout;
+    BrokerIdMap ids;
+};
+
+FittedLayout closest_layout(const ResourcesResponse& dump, const std::string& name, DumpUse use,
+                            std::vector<std::string>& notes) {
     ClusterLayout layout = dump.layout.value_or(ClusterLayout());
     layout.name = local_name(name, dump.layout ? dump.layout->name : "cluster");
 
@@ -159,16 +199,16 @@ ClusterLayout closest_layout(const ResourcesResponse& dump, const std::string& n
     layout.broker_config.erase("custom.advertised.listeners");
 
     std::map<std::string, std::string> settings = dump.broker_config;
-    if (!dump.layout) {
-        layout.azs = local_azs(dump.azs, notes);
-        fit_brokers(layout, notes);
-        restrict_like_external(dump, settings, layout, notes);
-    }
+    if (!dump.layout) layout.azs = local_azs(dump.azs, notes);
+    BrokerIdMap ids = fit_brokers(layout, notes);
+    if (!dump.layout) restrict_like_external(dump, settings, layout, notes);
     follow_tiered_topics(layout, dump.resources);
 
     std::vector<std::string_view> omitted;
+    const bool keeps_coordinators = use == DumpUse::clone && !dump.layout;
     for (const auto& setting : settings) {
-        if (is_portable_setting(setting.first))
+        if (is_portable_setting(setting.first) ||
+            (keeps_coordinators && is_coordinator_setting(setting.first)))
             layout.broker_config[setting.first] = setting.second;
         else if (setting.first == remote_storage_system_key && base::lower_case(setting.second) == "true")
             layout.tiered_storage = layout.tiered_storage.value_or(RemoteStoreConfig());
@@ -178,12 +218,13 @@ ClusterLayout closest_layout(const ResourcesResponse& dump, const std::string& n
     if (!omitted.empty())
         notes.push_back(fmt::format("These broker settings were left out: {}.", fmt::join(omitted, ", ")));
 
-    return layout;
+    return {std::move(layout), std::move(ids)};
 }
 
 void adapt_topics(const ResourcesResponse& dump, LocalDocument& clone) {
     const auto brokers = static_cast<std::int16_t>(clone.document.layout->broker_count());
     std::set<std::string> dropped;
+    bool is_throttled = false;
     for (TopicSpec& topic : *clone.document.resources.topics) {
         if (topic.replication_factor > brokers) {
             clone.notes.push_back(fmt::format("Topic {} has replication factor {} instead of {}.", topic.name,
@@ -192,8 +233,8 @@ void adapt_topics(const ResourcesResponse& dump, LocalDocument& clone) {
         }
 
         // These list the replicas of a reassignment in the source cluster.
-        topic.config.erase("leader.replication.throttled.replicas");
-        topic.config.erase("follower.replication.throttled.replicas");
+        is_throttled |= topic.config.erase("leader.replication.throttled.replicas") > 0;
+        is_throttled |= topic.config.erase("follower.replication.throttled.replicas") > 0;
         if (const auto foreign = dump.foreign_configs.find(topic.name);
             foreign != dump.foreign_configs.end()) {
             for (const std::string& key : foreign->second)
@@ -201,6 +242,7 @@ void adapt_topics(const ResourcesResponse& dump, LocalDocument& clone) {
         }
     }
 
+    if (is_throttled) clone.notes.emplace_back("The topics' replication throttles were left out.");
     if (!dropped.empty()) {
         clone.notes.push_back(
             fmt::format("These topic configs are not supported locally and were left out: {}.",
@@ -236,7 +278,11 @@ ComparedBrokers compared_brokers(const std::vector<AzLayout>& azs,
                                  const std::map<std::string, std::string>& config, bool is_document) {
     ComparedBrokers brokers;
     brokers.is_document = is_document;
-    for (const AzLayout& az : azs) brokers.count_by_az[local_name(az.name, "a")] += az.brokers.size();
+    for (const AzLayout& az : azs) {
+        const std::string name = local_name(az.name, "a");
+        brokers.count_by_az[name] += az.brokers.size();
+        for (const BrokerLayout& broker : az.brokers) brokers.az_by_id[broker.id] = name;
+    }
 
     for (const auto& setting : config) {
         if (is_portable_setting(setting.first) ||
@@ -249,7 +295,10 @@ ComparedBrokers compared_brokers(const std::vector<AzLayout>& azs,
 } // namespace
 
 ComparedBrokers brokers_of(const ResourcesResponse& dump) {
-    return compared_brokers(dump.layout ? dump.layout->azs : dump.azs, dump.broker_config, false);
+    ComparedBrokers brokers =
+        compared_brokers(dump.layout ? dump.layout->azs : dump.azs, dump.broker_config, false);
+    brokers.placement = dump.placement;
+    return brokers;
 }
 
 ComparedBrokers brokers_of(const ClusterLayout& layout) {
@@ -279,7 +328,7 @@ std::string drop_foreign_configs(ClusterResources& resources) {
 
 LocalDocument document_of(const ResourcesResponse& dump, const std::string& name) {
     LocalDocument result;
-    result.document.layout = closest_layout(dump, name, result.notes);
+    result.document.layout = closest_layout(dump, name, DumpUse::document, result.notes).layout;
     mask_broker_credentials(*result.document.layout, result.notes);
     result.document.resources = dump.resources;
     if (!dump.layout && dump.resources.templates) {
@@ -310,9 +359,15 @@ LocalDocument document_of(const ResourcesResponse& dump, const std::string& name
 
 LocalDocument clone_of(const ResourcesResponse& dump, const std::string& name) {
     LocalDocument clone;
-    ClusterLayout& layout = clone.document.layout.emplace(closest_layout(dump, name, clone.notes));
+    const FittedLayout fitted = closest_layout(dump, name, DumpUse::clone, clone.notes);
+    if (!dump.layout) note_renamed_racks(dump.azs, clone.notes);
+
+    ClusterLayout& layout = clone.document.layout.emplace(fitted.layout);
     ClusterResources& resources = clone.document.resources = dump.resources;
-    if (resources.topics) adapt_topics(dump, clone);
+    if (resources.topics) {
+        adapt_topics(dump, clone);
+        keep_placement(dump, fitted.ids, clone);
+    }
 
     if (layout.tiered_storage && !layout.tiered_storage->location.empty()) {
         layout.tiered_storage.emplace();

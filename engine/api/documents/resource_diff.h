@@ -66,6 +66,8 @@ struct ComparedBrokers {
     std::map<std::string, std::size_t> count_by_az;
     std::map<std::string, std::string> config; ///< Only settings that shape what clients see. No secrets.
     bool is_document = false;                  ///< The settings that a document omits are not compared.
+    std::map<std::int32_t, std::string> az_by_id{};
+    ReplicaPlacement placement{}; ///< Empty for a document.
 };
 ComparedBrokers brokers_of(const ResourcesResponse& dump);
 ComparedBrokers brokers_of(const ClusterLayout& layout);
@@ -81,6 +83,7 @@ struct LocalDocument {
     ClusterDocument document;
     /// What had to be changed or left out, such as racks beyond three or settings that Riparium lacks.
     std::vector<std::string> notes;
+    ReplicaPlacement placement{}; ///< Only of a clone, for ApplyResources.
 };
 /// For "Export": the resources are unchanged, and the layout is as close as a local cluster allows.
 LocalDocument document_of(const ResourcesResponse& dump, const std::string& name);

@@ -329,6 +329,8 @@ void Copier::copy_records() {
 
     create_topics(state_, store_);
     const Pending<void> configure_topics = prepare_to_configure(state_, store_);
+    // The next step fixes the ends of the copy. A group that passed them later would lose its lag.
+    if (state_.options.fills_clone && state_.options.groups) groups_.pin_offsets();
     resume_partitions(state_, store_);
     configure_topics();
 

@@ -9,6 +9,7 @@
 #include "services/copy/steps.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace replication {
 namespace {
@@ -239,7 +240,10 @@ void GroupSync::translate(Translations& wanted) {
 
     for (std::size_t i = 0; i < counts.size(); ++i) {
         for (const Count& each : counts[i]) {
-            *each.result += each.records;
+            // The count includes records that could not be masked, and were left out.
+            const std::int64_t end = state_.copy_of(partitions[i]).checkpoint.acknowledged().target;
+            *each.result = std::min(*each.result + each.records, end);
+
             // A gap does not show whether it appeared before or after the records were copied.
             if (each.records < each.to - each.from && state_.topics.at(partitions[i].topic).compacted) {
                 state_.warn(
@@ -286,8 +290,34 @@ void GroupSync::commit(std::map<std::string, GroupOffsets> groups) {
     }
 }
 
+void GroupSync::warn_of_shortened_lags(const std::map<std::string, GroupOffsets>& groups) {
+    constexpr std::size_t max_listed = 8;
+    const auto precedes_copy = [this](const auto& commit) {
+        const auto& [key, offset] = commit;
+        return offset < state_.topics.at(key.first).partitions[key.second].checkpoint.start.source;
+    };
+
+    std::vector<std::string> names;
+    for (const auto& [group, offsets] : groups)
+        if (std::ranges::any_of(offsets, precedes_copy)) names.push_back(group);
+    if (names.empty()) return;
+
+    const std::string rest =
+        names.size() > max_listed ? fmt::format(" and {} more", names.size() - max_listed) : "";
+    names.resize(std::min(names.size(), max_listed));
+    state_.warn(
+        fmt::format("These groups have less lag than on the source, because they are behind the oldest "
+                    "copied record: {}{}.",
+                    fmt::join(names, ", "), rest));
+}
+
+void GroupSync::pin_offsets() {
+    if (!pinned_) pinned_ = read_source_offsets();
+}
+
 void GroupSync::sync_offsets() {
-    auto groups = read_source_offsets();
+    auto groups = pinned_ ? *pinned_ : read_source_offsets();
+    if (state_.options.fills_clone) warn_of_shortened_lags(groups);
 
     Translations translations;
     for (const auto& [group, offsets] : groups)

@@ -39,6 +39,8 @@ void resume_partitions(CopyState& state, CheckpointStore& store);
 class GroupSync {
 public:
     explicit GroupSync(CopyState& state) : state_(state) {}
+    /// Reads the source's offsets now, for every later sync_offsets(). Repeating it changes nothing.
+    void pin_offsets();
     /// Commits the translated offsets of the groups that consume the copied topics. Offsets only move
     /// forward, and only while the group has no members on the target.
     void sync_offsets();
@@ -55,9 +57,11 @@ private:
     std::map<std::string, GroupOffsets> read_source_offsets();
     void translate(Translations& wanted);
     void commit(std::map<std::string, GroupOffsets> groups);
+    void warn_of_shortened_lags(const std::map<std::string, GroupOffsets>& groups);
 
     CopyState& state_;
     Translations counted_; ///< The last results for acknowledged records, from which counting can continue.
+    std::optional<std::map<std::string, GroupOffsets>> pinned_;
     std::map<std::string, GroupOffsets> committed_;
     std::set<std::string> groups_;
 };

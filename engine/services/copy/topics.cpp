@@ -233,6 +233,8 @@ bool set_required_configs(CopyState& state, ConfigsByTopic& targets) {
         const std::size_t replicas = state.target.find(name)->partitions[0].replicas.size();
 
         for (const auto& [key, value] : required_configs(state.source_configs.at(name), target, replicas)) {
+            // A local cluster limits it to the number of replicas, as Kafka 4 does.
+            if (state.options.fills_clone && key == "min.insync.replicas") continue;
             if (!config_override(target, key)) {
                 changes[name][key] = value;
                 continue;

@@ -1,3 +1,4 @@
+#include "api/documents/placement.h"
 #include "api/documents/resource_diff.h"
 #include "support/test_program.h"
 
@@ -10,6 +11,23 @@ api::ClusterResources with_topic(std::int32_t partitions, std::int16_t replicas,
     api::ClusterResources resources;
     resources.topics = {{"orders", partitions, replicas, std::move(config), {}}};
     return resources;
+}
+
+using ReplicaLists = std::vector<std::vector<std::int32_t>>;
+
+api::ResourcesResponse dump_with_placement(std::vector<api::AzLayout> racks, const ReplicaLists& orders) {
+    api::ResourcesResponse dump;
+    dump.azs = std::move(racks);
+    dump.resources = with_topic(static_cast<std::int32_t>(orders.size()), 2);
+    dump.placement["orders"].replicas = orders;
+    dump.placement["__consumer_offsets"].replicas = {orders.front()};
+    return dump;
+}
+
+std::string notes_of(const api::LocalDocument& clone) {
+    std::string text;
+    for (const std::string& note : clone.notes) text += note + '\n';
+    return text;
 }
 
 } // namespace
@@ -68,6 +86,67 @@ private slots:
         dump.resources.acls.emplace(1);
         const std::map<std::string, std::string> denying{{"allow.everyone.if.no.acl.found", "false"}};
         QCOMPARE(api::clone_of(dump, "guarded").document.layout->broker_config, denying);
+    }
+    void only_broker_ids_that_are_invalid_locally_change() {
+        QCOMPARE(api::local_broker_ids({0, 1, 2}), (api::BrokerIdMap{{0, 3}, {1, 1}, {2, 2}}));
+        QCOMPARE(api::local_broker_ids({1, 1000, 1001, 1002}),
+                 (api::BrokerIdMap{{1, 1}, {1000, 3}, {1001, 4}, {1002, 2}}));
+    }
+    void a_clone_that_fits_has_the_placement_and_no_notes() {
+        const auto dump = dump_with_placement({{"x", {{.id = 7}}}, {"y", {{.id = 3}}}}, {{7, 3}, {7, 3}});
+        const api::LocalDocument clone = api::clone_of(dump, "twin");
+
+        QCOMPARE(notes_of(clone), std::string());
+        QCOMPARE(clone.document.layout->azs, dump.azs);
+        QCOMPARE(clone.placement.at("orders").replicas, dump.placement.at("orders").replicas);
+        QCOMPARE(clone.document.layout->broker_config.at("offsets.topic.num.partitions"), std::string("1"));
+        VERIFY_EMPTY(api::document_of(dump, "file").document.layout->broker_config);
+    }
+    void a_renumbered_clone_lists_the_mapping_and_compares_equal() {
+        auto dump = dump_with_placement({{"eu.1", {{.id = 0}, {.id = 1}}}, {"", {{.id = 1002}}}},
+                                        {{1002, 0}, {0, 1}});
+        dump.placement["_schemas"].replicas = {{0}};
+        const api::LocalDocument clone = api::clone_of(dump, "twin");
+
+        QCOMPARE(clone.placement.at("orders").replicas, (ReplicaLists{{2, 3}, {3, 1}}));
+        for (const char* note : {"0 = 3, 1002 = 2", "Rack eu.1 is named eu-1", "without a rack", "_schemas"})
+            VERIFY_CONTAINS(notes_of(clone), note);
+
+        api::ResourcesResponse twin;
+        twin.azs = clone.document.layout->azs;
+        twin.placement = clone.placement;
+        auto differences = api::compare_placement(api::brokers_of(dump), api::brokers_of(twin));
+        VERIFY_EMPTY(differences.topics);
+        VERIFY_EMPTY(differences.brokers);
+        QCOMPARE(differences.renumbered, (api::BrokerIdMap{{0, 3}, {1002, 2}}));
+
+        twin.placement["orders"].replicas[1] = {1, 3};
+        twin.azs[1].name = "b";
+        differences = api::compare_placement(api::brokers_of(dump), api::brokers_of(twin));
+        QCOMPARE(differences.topics.at(0).fields,
+                 std::vector<api::FieldChange>({{"replicas.1", "0,1", "1,3"}}));
+        QCOMPARE(differences.brokers, std::vector<api::FieldChange>({{"az.1002", "a", "b"}}));
+    }
+    void brokers_beyond_the_limit_share_one_of_their_az() {
+        std::vector<api::AzLayout> racks{{"x", {{.id = 50}}}, {"y", {}}};
+        for (int id = 1; id <= 30; ++id) racks[1].brokers.push_back({.id = id});
+        const api::LocalDocument clone =
+            api::clone_of(dump_with_placement(racks, {{30, 50}, {30, 1}}), "twin");
+
+        QCOMPARE(clone.placement.at("orders").replicas, (ReplicaLists{{1, 50}, {1, 2}}));
+        VERIFY_CONTAINS(notes_of(clone), "share a broker (original = local): 30 = 1.");
+        VERIFY_CONTAINS(notes_of(clone), "lacks theirs: orders-1.");
+    }
+    void an_offline_coordinator_costs_a_clone_its_groups_but_not_its_records() {
+        auto dump = dump_with_placement({{"x", {{.id = 1}, {.id = 2}}}}, {{1, 2}});
+        VERIFY_EMPTY(api::omitted_groups_note(dump, true));
+
+        dump.status.offline = {"__consumer_offsets-0"};
+        QVERIFY(api::check_records_readable(dump));
+        VERIFY_CONTAINS(api::omitted_groups_note(dump, true), "is offline");
+
+        dump.status.offline.emplace_back("orders-0");
+        QVERIFY(!api::check_records_readable(dump));
     }
     void a_large_foreign_cluster_is_fitted_into_a_valid_layout() {
         api::ResourcesResponse dump;

@@ -279,6 +279,19 @@ private slots:
         QCOMPARE(f.placeholder(), u"Reading broken.yaml…"_s);
         QTRY_COMPARE(f.placeholder(), u"Could not read broken.yaml"_s);
     }
+    void compare_shows_the_placement_unless_it_is_unchecked() {
+        rig::MigrationFixture f;
+        f.openStaging();
+        f.session().replicate();
+        f.session().add_topic("orders", 3, 0);
+
+        f.run("migration.compare");
+        VERIFY_CONTAINS(f.column(3).split(u'|'), u"replicas.0"_s);
+        VERIFY_CONTAINS(f.column(5).split(u'|'), u"1,2,3"_s);
+
+        f.press("placement");
+        VERIFY_NOT_CONTAINS(f.column(3), u"replicas.0"_s);
+    }
     void compare_shows_the_brokers_of_each_az() {
         rig::MigrationFixture f;
         api::ClusterLayout& layout = f.migration.documents[u"big.yaml"_s].layout.emplace(f.cluster.layout());

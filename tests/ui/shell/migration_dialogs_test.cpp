@@ -92,6 +92,8 @@ private slots:
         QCOMPARE(copy.from.context, "live");
         QCOMPARE(copy.to, clone.reference());
         QCOMPARE(copy.options.newest_records.value_or(0), 50);
+        QVERIFY(copy.options.groups);
+        QVERIFY(copy.options.fills_clone);
         QCOMPARE(copy.options.kept_fields, std::vector<std::string>{"order.total"});
         QCOMPARE(copy.options.masks, (std::vector<std::string>{"email", "@key"}));
 

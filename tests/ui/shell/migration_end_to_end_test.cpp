@@ -46,6 +46,15 @@ class MigrationEndToEndTest : public QObject {
         const auto found = cluster.bridge().topics().find({topic});
         return found == cluster.bridge().topics().end() ? -1 : found->second.records;
     }
+    /// The leader and then the replicas of each partition.
+    static std::vector<std::int32_t> placementOf(const ui::ClusterContext& cluster) {
+        std::vector<std::int32_t> ids;
+        for (const auto& [key, partition] : cluster.bridge().partitions()) {
+            ids.push_back(partition.leader);
+            ids.append_range(partition.replicas);
+        }
+        return ids;
+    }
 
 private slots:
     void initTestCase() {
@@ -137,6 +146,20 @@ private slots:
         QTRY_COMPARE_GE_WITH_TIMEOUT(recordsIn(*window_->currentCluster(), "orders"), 5, timeoutMs);
         QCOMPARE_LT(recordsIn(*window_->currentCluster(), "orders"), 10);
         QCOMPARE(recordsIn(*window_->currentCluster(), "refunds"), 0);
+    }
+    void a_clone_has_the_placement_of_the_original() {
+        ui::ClusterContext* wide = window_->openDocument(
+            write(u"wide.yaml"_s, "name: wide\npreset: ha6\ntopics:\n"
+                                  "  - {name: clicks, partitions: 12, replication_factor: 2}\n"),
+            true);
+        QVERIFY(wide);
+        QTRY_VERIFY_WITH_TIMEOUT(wide->isRunning() && recordsIn(*wide, "clicks") == 0, timeoutMs);
+
+        wide->run(u"migration.clone"_s);
+        part<QLineEdit>("folder")->setText(settings_->dir().filePath(u"wide-clone"_s));
+        QVERIFY(press("clone"));
+        QTRY_COMPARE_WITH_TIMEOUT(window_->currentCluster()->name(), u"wide-clone"_s, timeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(placementOf(*window_->currentCluster()), placementOf(*wide), timeoutMs);
     }
     void the_wizard_copies_and_verifies() {
         const ui::ClusterContext* target =

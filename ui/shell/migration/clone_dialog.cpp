@@ -1,7 +1,7 @@
 #include "ui/shell/migration/clone_dialog.h"
 
 #include "api/documents/dump_gaps.h"
-#include "api/documents/resource_diff.h"
+#include "api/documents/placement.h"
 #include "ui/core/help/guide_window.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
@@ -31,10 +31,11 @@ std::vector<std::string> clonedTopicPatterns(const api::ClusterResources& clone)
 } // namespace
 
 CloneDialog::CloneDialog(ClusterContext& source, MigrationHost host, QWidget* parent)
-    : DialogFrame(tr("Clone %1 locally").arg(source.name()),
-                  tr("A new local cluster gets the same AZs, topics, configuration and ACLs, so that you can "
-                     "rehearse a failure on it. The original is only read."),
-                  parent),
+    : DialogFrame(
+          tr("Clone %1 locally").arg(source.name()),
+          tr("A new local cluster gets the same brokers, topics, replica placement, configuration and "
+             "ACLs, so that you can rehearse a failure on it. The original is only read."),
+          parent),
       source_(source), host_(std::move(host)) {
     body().addWidget(form_ = makeForm());
     contents_ = withName(addText({}), "contents");
@@ -49,7 +50,7 @@ CloneDialog::CloneDialog(ClusterContext& source, MigrationHost host, QWidget* pa
 
     addDialogHelp(*this, u"migration"_s);
     openButton_ = addButton(tr("Open the clone"), "openClone", [this] { openClone(); });
-    addRule([this] { return document_ ? QString() : tr("The cluster has not been read yet."); });
+    addRule([this] { return clone_ ? QString() : tr("The cluster has not been read yet."); });
     withName(setSubmit(tr("Create and start"), [this] { start(); }), "clone");
     for (QWidget* later : std::initializer_list<QWidget*>{progress_, openButton_}) later->hide();
 
@@ -72,7 +73,8 @@ QWidget* CloneDialog::makeForm() {
     folder_ = withName(rows.addPath(tr("Data folder"), FormLayout::Path::folder), "folder");
     if (source_.bridge().cluster().security.at_rest) addMasterKeyField(rows);
 
-    copyRecords_ = withName(rows.addCheck(tr("Copy the newest records of each topic")), "copyRecords");
+    copyRecords_ = withName(
+        rows.addCheck(tr("Copy the newest records of each topic, and the lag of each group")), "copyRecords");
     records_ = withName(rows.addNumber(tr("Records per topic"), {1, 100'000'000}, 1000), "records");
     if (!masterKey_) rows.setHint(records_, tr("The records are stored on this computer, unencrypted."));
     keptFields_ = addKeptFieldsField(rows);
@@ -84,8 +86,14 @@ QWidget* CloneDialog::makeForm() {
         rows.setFieldVisible(masks_, copyRecords_->isChecked());
     });
 
+    connect(copyRecords_, &QCheckBox::toggled, this, &CloneDialog::showNotes);
+
+    rows.addRule(copyRecords_, [this] {
+        const auto readable = api::check_records_readable(dump_);
+        return readable || !copyRecords_->isChecked() ? QString() : qt(readable.error().detail);
+    });
     rows.addRule(name_, [this] {
-        if (!document_) return QString();
+        if (!clone_) return QString();
         const auto problems = api::problems_of(cloneLayout());
         return problems.empty() ? QString() : qt(problems.front().message);
     });
@@ -128,28 +136,43 @@ void CloneDialog::showDump(const api::ResourcesResponse& dump) {
     }
 
     api::LocalDocument clone = api::clone_of(dump, "clone");
-    QStringList notes = toStringList(dump.warnings) + toStringList(clone.notes);
-    notes.removeDuplicates();
-    notes_->setNotes(notes);
     if (!clone.document.layout) {
         return banner_->showMessage(Banner::Kind::bad, tr("%1 reported no brokers.").arg(source_.name()),
                                     tr("Retry"), [this] { read(); });
     }
     banner_->hide();
     topicPatterns_ = clonedTopicPatterns(clone.document.resources);
-    document_ = std::move(clone.document);
-    const api::ClusterLayout& shape = *document_->layout;
-    const QStringList parts{tr("%n AZ(s)", nullptr, static_cast<int>(shape.azs.size())),
-                            tr("%n broker(s)", nullptr, static_cast<int>(shape.broker_count())),
-                            resourceCountsText(document_->resources)};
-    setOptionalText(contents_, (notes.isEmpty() ? tr("The clone gets %1. Nothing has to be adapted.")
-                                                : tr("The clone gets %1. It differs from the original:"))
-                                   .arg(parts.join(u", "_s)));
+    dump_ = dump;
+    clone_ = std::move(clone);
+    showNotes();
     validate();
 }
 
+QStringList CloneDialog::adaptations() const {
+    QStringList notes = toStringList(dump_.warnings) + toStringList(clone_->notes);
+    notes << qt(api::omitted_groups_note(dump_, copyRecords_->isChecked()));
+    notes.removeAll(QString());
+    notes.removeDuplicates();
+    return notes;
+}
+
+void CloneDialog::showNotes() {
+    if (!clone_) return;
+
+    const QStringList notes = (job_ ? job_->warnings() : QStringList()) + adaptations();
+    notes_->setNotes(notes);
+
+    const api::ClusterLayout& shape = *clone_->document.layout;
+    const QStringList parts{tr("%n AZ(s)", nullptr, static_cast<int>(shape.azs.size())),
+                            tr("%n broker(s)", nullptr, static_cast<int>(shape.broker_count())),
+                            resourceCountsText(clone_->document.resources)};
+    setOptionalText(contents_, (notes.isEmpty() ? tr("The clone gets %1. Nothing has to be adapted.")
+                                                : tr("The clone gets %1. It differs from the original:"))
+                                   .arg(parts.join(u", "_s)));
+}
+
 api::ClusterLayout CloneDialog::cloneLayout() const {
-    api::ClusterLayout named = *document_->layout;
+    api::ClusterLayout named = *clone_->document.layout;
     named.name = name_->text().trimmed().toStdString();
     return named;
 }
@@ -163,14 +186,16 @@ void CloneDialog::start() {
     // The input can be corrected for as long as no cluster has been created.
     if (!job_ || job_->step() == CloneJob::Step::create) {
         delete job_;
-        CloneRequest request{{cloneLayout(), document_->resources},
+        CloneRequest request{{cloneLayout(), clone_->document.resources},
                              documentPath(),
                              source_.reference(),
                              topicPatterns_,
                              std::nullopt};
+        request.placement = clone_->placement;
         if (masterKey_) request.masterKey = expandUserPath(masterKey_->text());
         if (copyRecords_->isChecked()) {
             request.newestRecords = records_->value();
+            request.copiesGroups = api::omitted_groups_note(dump_, true).empty();
             request.keptFields = fieldNamesOf(*keptFields_);
             request.masks = fieldNamesOf(*masks_);
         }
@@ -189,7 +214,7 @@ QString CloneDialog::stepText() const {
     case CloneJob::Step::start:
         return tr("Starting the local cluster…");
     case CloneJob::Step::apply:
-        return tr("Creating the topics, ACLs and quotas…");
+        return tr("Creating the topics, ACLs and quotas, and placing the replicas…");
     case CloneJob::Step::copy:
     case CloneJob::Step::done:
         break;
@@ -204,7 +229,7 @@ void CloneDialog::showJob() {
     const bool running = job_->isRunning(), done = job_->step() == CloneJob::Step::done;
     const bool created = job_->step() != CloneJob::Step::create;
     const api::CopyProgress& copy = job_->copyProgress();
-    if (done && copy.warnings.empty()) return openClone();
+    if (done && job_->warnings().isEmpty()) return openClone();
 
     form_->setEnabled(!running && !created);
     status_->setText(stepText());
@@ -223,8 +248,9 @@ void CloneDialog::showJob() {
 
     if (running) return banner_->hide();
     if (done) {
-        notes_->setNotes(toStringList(copy.warnings));
-        banner_->showMessage(Banner::Kind::warning, tr("The clone is ready, but copying gave warnings."));
+        showNotes();
+        banner_->showMessage(Banner::Kind::warning,
+                             tr("The clone is ready, but there are warnings at the top of the list."));
     } else if (job_->failure().isEmpty()) {
         banner_->showMessage(Banner::Kind::info,
                              tr("Cancelled. The local cluster exists, but is incomplete."));

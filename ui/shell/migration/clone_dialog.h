@@ -2,6 +2,7 @@
 // "Clone locally": asks for the name and folder of a local copy of a cluster, shows what has to be adapted,
 // and runs a CloneJob. It ends on the clone's Home page. UI thread.
 
+#include "api/documents/resource_diff.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/dialog_parts.h"
 #include "ui/shell/migration/clone_job.h"
@@ -22,6 +23,8 @@ private:
     QWidget* makeForm();
     void read();
     void showDump(const api::ResourcesResponse& dump);
+    QStringList adaptations() const;
+    void showNotes();
     api::ClusterLayout cloneLayout() const;
     QString documentPath() const;
     void addMasterKeyField(FormLayout& rows);
@@ -32,7 +35,8 @@ private:
 
     ClusterContext& source_;
     const MigrationHost host_;
-    std::optional<api::ClusterDocument> document_; ///< Unset until the source has been read.
+    api::ResourcesResponse dump_;
+    std::optional<api::LocalDocument> clone_; ///< Unset until the source has been read.
     std::vector<std::string> topicPatterns_;
     CloneJob* job_ = nullptr;
     bool cancelling_ = false;

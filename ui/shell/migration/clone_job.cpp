@@ -24,6 +24,10 @@ void CloneJob::cancel() {
     if (step_ == Step::start) end({});
 }
 
+QStringList CloneJob::warnings() const {
+    return applyWarnings_ + toStringList(copyProgress_.warnings);
+}
+
 void CloneJob::runStep() {
     if (step_ != Step::create && !clone_) return end(tr("The local cluster was closed."));
 
@@ -92,11 +96,17 @@ void CloneJob::onCloneChanged() {
 }
 
 void CloneJob::apply() {
-    clone_->bridge().ask(api::ApplyResources{request_.document.resources, false, std::nullopt}, this,
-                         [this](Reply<> reply) {
-                             if (!reply.failed()) return advance();
-                             end(tr("Could not create the resources: %1").arg(reply.error()));
-                         });
+    api::ApplyResources command;
+    command.resources = request_.document.resources;
+    command.placement = request_.placement;
+
+    clone_->bridge().ask(std::move(command), this, [this](Reply<api::PlanResponse> reply) {
+        if (!reply) return end(tr("Could not create the resources: %1").arg(reply.error()));
+
+        for (const api::ResourceChange& step : reply->changes)
+            if (!step.note.empty()) applyWarnings_ << qt(step.note);
+        advance();
+    });
 }
 
 void CloneJob::copy() {
@@ -104,6 +114,8 @@ void CloneJob::copy() {
     options.schemas = request_.document.layout->features.is_enabled(api::schema_registry_setting);
     if (request_.newestRecords) options.topic_patterns = request_.topicPatterns;
     options.newest_records = request_.newestRecords;
+    options.groups = request_.copiesGroups && !options.topic_patterns.empty();
+    options.fills_clone = true;
     options.kept_fields = request_.keptFields;
     options.masks = request_.masks;
     options.verify = false; // A sample is not worth reading the source a second time.

@@ -1,6 +1,7 @@
 #pragma once
-// The steps of "Clone locally": creates a local cluster, starts it, applies the resources and copies the
-// newest records. Destroying the job cancels it; a cluster that it has created stays open. UI thread.
+// The steps of "Clone locally": creates a local cluster, starts it, applies the resources and their
+// placement, and copies the newest records and the groups. Destroying the job cancels it; a cluster that it
+// has created stays open. UI thread.
 
 #include "ui/shell/migration/copy_text.h"
 #include "ui/shell/migration/migration_host.h"
@@ -17,6 +18,8 @@ struct CloneRequest {
     std::optional<std::int64_t> newestRecords; ///< Per topic. Unset to copy no records.
     std::vector<std::string> masks{}, keptFields{};
     QString masterKey{}; ///< The key file that encrypts the clone. It is created if missing. Empty for none.
+    api::ReplicaPlacement placement{};
+    bool copiesGroups = false; ///< Only together with records.
 };
 
 class CloneJob : public QObject {
@@ -38,6 +41,8 @@ public:
     /// Null until the cluster has been created, and after it was closed.
     ClusterContext* clone() const { return clone_; }
     const api::CopyProgress& copyProgress() const { return copyProgress_; }
+    /// What turned out to differ from the original while the job ran.
+    QStringList warnings() const;
 
 signals:
     void changed();
@@ -59,6 +64,7 @@ private:
     bool cancelled_ = false;
     QString failure_;
     QPointer<ClusterContext> clone_;
+    QStringList applyWarnings_;
     api::CopyProgress copyProgress_;
     StopFunction stopCopy_;
 };

@@ -1,7 +1,7 @@
 #include "ui/shell/migration/compare_dialog.h"
 
 #include "api/documents/dump_gaps.h"
-#include "api/documents/resource_diff.h"
+#include "api/documents/placement.h"
 #include "ui/core/help/guide_window.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
@@ -11,6 +11,7 @@
 #include "ui/shell/migration/cluster_picker.h"
 
 #include <QButtonGroup>
+#include <QCheckBox>
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QShortcut>
@@ -88,6 +89,12 @@ QLayout* CompareDialog::makeFilterRow() {
     }
     types_ = addSegments(*row, segments, allResourceTypes, this);
     row->addStretch();
+
+    row->addWidget(placement_ = withName(new QCheckBox(tr("Placement"), this), "placement"));
+    placement_->setToolTip(tr("Also compare the AZ of each broker, and the replicas of each partition"));
+    placement_->setChecked(true);
+    connect(placement_, &QCheckBox::toggled, this, &CompareDialog::compare);
+    row->addSpacing(8);
 
     row->addWidget(filter_ = new FilterEdit(tr("Filter differences"), this), 1);
     filter_->setObjectName(u"filter"_s);
@@ -185,12 +192,31 @@ bool CompareDialog::showPendingSide() {
     return false;
 }
 
+void CompareDialog::findDifferences() {
+    const ComparedSide &left = *sides_[0].contents, &right = *sides_[1].contents;
+    differences_ = api::compare_resources(left.resources, right.resources);
+    brokerDifferences_ = brokerDifferences(left, right);
+    comparisonNotes_ = comparisonNotes(left, right);
+    if (!placement_->isChecked() || !left.brokers || !right.brokers) return;
+
+    const api::PlacementDifferences placement = api::compare_placement(*left.brokers, *right.brokers);
+    api::merge_placement(placement, *differences_);
+    brokerDifferences_ << brokerAzDifferences(placement.brokers);
+    if (!placement.renumbered.empty()) {
+        comparisonNotes_ << tr("These brokers count as the same (left = right): %1.")
+                                .arg(qt(api::broker_ids_text(placement.renumbered)));
+    }
+}
+
 void CompareDialog::compare() {
     differences_.reset();
-    if (!showPendingSide())
-        differences_ = api::compare_resources(sides_[0].contents->resources, sides_[1].contents->resources);
-    notes_->setNotes(differences_ ? comparisonNotes(*sides_[0].contents, *sides_[1].contents)
-                                  : QStringList());
+    brokerDifferences_.clear();
+    comparisonNotes_.clear();
+    if (!showPendingSide()) findDifferences();
+
+    placement_->setEnabled(std::ranges::none_of(
+        sides_, [](const Side& side) { return side.contents && side.contents->isDocument; }));
+    notes_->setNotes(comparisonNotes_);
     setOptionalText(summary_,
                     differences_ ? changeCountsText(*differences_, ChangeMode::comparison) : QString());
     showDifferences();
@@ -208,9 +234,8 @@ std::vector<api::ResourceChange> CompareDialog::filteredDifferences() const {
 }
 
 QStringList CompareDialog::filteredBrokerDifferences() const {
-    if (!differences_ || types_->checkedId() != allResourceTypes) return {};
-    return brokerDifferences(*sides_[0].contents, *sides_[1].contents)
-        .filter(filter_->text().trimmed(), Qt::CaseInsensitive);
+    if (types_->checkedId() != allResourceTypes) return {};
+    return brokerDifferences_.filter(filter_->text().trimmed(), Qt::CaseInsensitive);
 }
 
 void CompareDialog::showDifferences() {
@@ -223,7 +248,7 @@ void CompareDialog::showDifferences() {
 
     const ComparedSide &left = *sides_[0].contents, &right = *sides_[1].contents;
     const QString compared = resourceCountsText(comparedResources(left, right));
-    if (differences_->empty() && !brokerDifferences(left, right).isEmpty()) {
+    if (differences_->empty() && !brokerDifferences_.isEmpty()) {
         table_->showPlaceholder(u"info"_s, tr("Only the brokers differ"));
     } else if (compared.isEmpty()) {
         table_->showPlaceholder(u"info"_s, tr("Nothing to compare"),
@@ -244,7 +269,7 @@ void CompareDialog::copyDifferences() {
     QStringList lines{tr("Left: %1. Right: %2.").arg(left.name, right.name)};
     for (const api::ResourceChange& change : filteredDifferences())
         lines << changeText(change, ChangeMode::comparison);
-    lines << filteredBrokerDifferences() << comparisonNotes(left, right);
+    lines << filteredBrokerDifferences() << comparisonNotes_;
     QGuiApplication::clipboard()->setText(lines.join(u'\n') + u'\n');
 }
 

@@ -10,6 +10,7 @@
 #include <array>
 
 class QButtonGroup;
+class QCheckBox;
 class QLayout;
 
 namespace ui {
@@ -39,6 +40,8 @@ private:
     void read(Side& side);
     void refresh();
     void compare();
+    /// REQUIRES: both sides have been read.
+    void findDifferences();
     /// Shows why there is no comparison yet. Returns false if both sides have been read.
     bool showPendingSide();
     std::vector<api::ResourceChange> filteredDifferences() const;
@@ -49,7 +52,9 @@ private:
     const MigrationHost host_;
     std::array<Side, 2> sides_;
     std::optional<std::vector<api::ResourceChange>> differences_;
+    QStringList brokerDifferences_, comparisonNotes_; ///< Empty while `differences_` is unset.
     QButtonGroup* types_ = nullptr; ///< The ids are api::ResourceType values, and one for all types.
+    QCheckBox* placement_ = nullptr;
     QLineEdit* filter_ = nullptr;
     ChangeTable* table_ = nullptr;
     QLabel* summary_ = nullptr;

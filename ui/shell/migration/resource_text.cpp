@@ -223,6 +223,16 @@ QStringList brokerDifferences(const ComparedSide& left, const ComparedSide& righ
     return lines;
 }
 
+QStringList brokerAzDifferences(const std::vector<api::FieldChange>& brokers) {
+    QStringList lines;
+    for (const api::FieldChange& change : brokers) {
+        const QString subject = ResourceText::tr("AZ of broker %1").arg(qt(change.field).section(u'.', 1));
+        lines << ResourceText::tr("%1: %2 on the left, %3 on the right")
+                     .arg(subject, fieldValueText(change.before), fieldValueText(change.after));
+    }
+    return lines;
+}
+
 QStringList comparisonNotes(const ComparedSide& left, const ComparedSide& right) {
     QStringList notes;
     for (const ComparedSide* side : {&left, &right}) {

@@ -48,6 +48,8 @@ struct ComparedSide {
 };
 /// One line for each AZ with another number of brokers, and for each broker setting that differs.
 QStringList brokerDifferences(const ComparedSide& left, const ComparedSide& right);
+/// One line for each broker that is in another AZ.
+QStringList brokerAzDifferences(const std::vector<api::FieldChange>& brokers);
 /// Says which lists were not compared, and why.
 QStringList comparisonNotes(const ComparedSide& left, const ComparedSide& right);
 /// The resources of `left` whose type `right` also lists.

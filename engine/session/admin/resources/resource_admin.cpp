@@ -6,6 +6,7 @@
 #include "kafka/client/admin/topics.h"
 #include "kafka/client/admin/users.h"
 #include "session/admin/awaitables.h"
+#include "session/admin/resources/replica_placement.h"
 #include "session/admin/resources/resource_reader.h"
 #include "session/admin/resources/resource_requests.h"
 #include "session/admin/resources/seed_file.h"
@@ -30,6 +31,17 @@ api::ResourceChange unseeded_warning(const std::string& topic) {
             fmt::format("The seed of topic {} is not written, because the topic has other records, or has "
                         "gained partitions since it was seeded. To seed it anew, delete it and apply again.",
                         topic)};
+}
+
+/// The clone is usable anyway, so this is one more difference and not a failure.
+api::ResourceChange unplaced_warning(const base::Error& error) {
+    return {PlanAction::keep,
+            api::ResourceType::topic,
+            {},
+            {},
+            fmt::format("The replicas could not be placed like the original's: {}. A fault can have another "
+                        "effect on the clone. Compare the two clusters to see where.",
+                        error.with_name())};
 }
 
 bool is_kept(const api::ResourceChange& step) {
@@ -452,7 +464,14 @@ Awaitable<base::Result<api::PlanResponse>> plan_resources(client::ClusterClient&
 Awaitable<base::Result<api::PlanResponse>> apply_resources(client::ClusterClient& client,
                                                            api::ApplyResources command,
                                                            std::function<bool()> is_cancelled) {
-    return reconcile_resources(client, std::move(command), std::move(is_cancelled), true);
+    const api::ReplicaPlacement placement = std::move(command.placement);
+    auto applied = co_await reconcile_resources(client, std::move(command), is_cancelled, true);
+    if (!applied || placement.empty()) co_return applied;
+
+    const auto placed = co_await place_replicas(client, placement, is_cancelled);
+    if (is_cancelled()) co_return apply_cancelled();
+    if (!placed) applied->changes.push_back(unplaced_warning(placed.error()));
+    co_return applied;
 }
 
 } // namespace admin

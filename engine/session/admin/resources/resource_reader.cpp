@@ -9,6 +9,7 @@
 #include "kafka/metadata/configs/configs.h"
 #include "session/admin/config_admin.h"
 #include "session/admin/plans/throttle_rules.h"
+#include "session/admin/resources/replica_placement.h"
 #include "session/admin/security_admin.h"
 
 #include <algorithm>
@@ -191,6 +192,8 @@ void add_dumped_brokers(api::ResourcesResponse& dump, const std::vector<client::
                          fmt::join(unknown, ", "))});
     }
 
+    for (std::size_t i = live.size(); i < nodes.size(); ++i)
+        dump.status.offline_brokers.push_back(nodes[i].id);
     dump.azs = brokers_by_rack(nodes);
 }
 
@@ -294,16 +297,15 @@ std::string uncertain_factors_message(const base::Error& error) {
 
 Awaitable<base::Result<api::ResourcesResponse>> dump_resources(client::ClusterClient& client,
                                                                api::DumpResources) {
-    const std::vector<std::string> no_topics;
+    api::ResourcesResponse dump;
     api::DescribeConfig of_brokers;
     of_brokers.owner.kind = api::ConfigResource::all_brokers;
 
-    std::optional<base::Result<client::Metadata>> live;
-    std::optional<base::Result<std::vector<client::Node>>> known;
+    std::optional<base::Result<std::vector<client::Node>>> live, known;
     std::optional<base::Result<ResourceSnapshot>> resources;
     std::optional<base::Result<api::ConfigResponse>> settings;
     std::vector<Awaitable<void>> reads;
-    reads.push_back(client::store_result_of(client.metadata(no_topics), live));
+    reads.push_back(client::store_result_of(read_placement(client, dump), live));
     reads.push_back(client::store_result_of(client::list_registered_brokers(client), known));
     reads.push_back(client::store_result_of(read_resources(client, nullptr, std::nullopt), resources));
     reads.push_back(client::store_result_of(describe_config(client, of_brokers), settings));
@@ -316,10 +318,9 @@ Awaitable<base::Result<api::ResourcesResponse>> dump_resources(client::ClusterCl
     auto& snapshot = *resources;
     if (!snapshot) co_return snapshot.error();
 
-    api::ResourcesResponse dump;
     dump.resources = std::move(snapshot->resources);
     dump.warnings = std::move(snapshot->warnings);
-    add_dumped_brokers(dump, brokers->nodes, *registered, snapshot->brokers_with_replicas);
+    add_dumped_brokers(dump, *brokers, *registered, snapshot->brokers_with_replicas);
     for (const auto& [type, error] : snapshot->unavailable)
         api::add_unread_part(dump, api::DumpGap::Part::resources, error, unavailable_message(type, error));
     add_unread_configs(dump, snapshot->unreadable_configs);
@@ -329,6 +330,10 @@ Awaitable<base::Result<api::ResourcesResponse>> dump_resources(client::ClusterCl
 
     if (const auto& config = *settings) {
         dump.broker_config = notable_broker_config(*config);
+        dump.brokers_are_controllers =
+            std::ranges::any_of(config->entries, [](const api::ConfigEntry& entry) {
+                return entry.name == "process.roles" && entry.value.value_or("").contains("controller");
+            });
     } else {
         api::add_unread_part(dump, api::DumpGap::Part::resources, config.error(),
                              "The brokers' configuration cannot be read: " + config.error().detail);
