@@ -1,6 +1,7 @@
 #include "app/cluster_copy.h"
 
 #include "api/commands/schema_commands.h"
+#include "app/direct_change.h"
 #include "base/base64.h"
 #include "base/text.h"
 #include "features/schemas/client/schema_copy.h"
@@ -165,6 +166,14 @@ api::CopyProgress failed_copy(std::string message) {
     return progress;
 }
 
+api::ChangeOutcome outcome_of_copy(const api::CopyProgress& result) {
+    if (result.phase == api::CopyPhase::finished) return api::ChangeOutcome::succeeded;
+
+    const bool has_written =
+        result.bytes > 0 || result.groups > 0 || result.acls > 0 || !result.created_topics.empty();
+    return has_written ? api::ChangeOutcome::partial : api::ChangeOutcome::failed;
+}
+
 /// Adds to a failure what the run has left on the target.
 api::CopyProgress with_writes_listed(api::CopyProgress result) {
     if (result.phase != api::CopyPhase::failed) return result;
@@ -215,7 +224,12 @@ api::CopyProgress copy_cluster(const api::ClusterRef& from, const api::ClusterRe
 
     // The topics are checked, then the schemas are checked and written, and then the topics are written.
     replication::CopyHooks hooks;
-    hooks.check_clusters = std::bind_front(check_clusters, from, to);
+    std::optional<DirectChange> change;
+    hooks.check_clusters = [&](const std::string& source_id, const std::string& target_id) {
+        auto usable = check_clusters(from, to, source_id, target_id);
+        if (usable && !change) change.emplace(to.data_dir, target_id, "CopyTopics", options.topic_patterns);
+        return usable;
+    };
     hooks.check_target = [&] { return local::check_write_access(to); };
     if (options.schemas) {
         hooks.before_first_write = [&]() -> base::Result<> {
@@ -235,6 +249,8 @@ api::CopyProgress copy_cluster(const api::ClusterRef& from, const api::ClusterRe
         std::move(*source), std::move(*target), options, stop,
         [&](const api::CopyProgress& progress) { on_progress(with_schemas(progress)); }, std::move(hooks),
         std::move(*masking)));
+    if (change) change->finish(outcome_of_copy(result));
+
     if (options.schemas && result.phase == api::CopyPhase::finished) {
         // The copied records may use schemas that were registered meanwhile.
         result.phase = api::CopyPhase::verifying;

@@ -2,6 +2,7 @@
 
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/features/containers/kafka_tools/tools.h"
+#include "app/ctl/kafka_client.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "base/log.h"
@@ -42,6 +43,7 @@ void dispatch(std::vector<std::string> words) {
     // Exit silently when the reader of standard output closes the pipe, like any Unix filter.
     if (parsed.call.command->target != Command::Target::no_cluster) std::signal(platform::sigpipe, SIG_DFL);
     parsed.call.command->run(parsed.call);
+    record_client_success();
 }
 
 } // namespace

@@ -5,6 +5,7 @@
 #include "app/ctl/external/production_guard.h"
 #include "app/ctl/output.h"
 #include "app/ctl/progress.h"
+#include "app/direct_change.h"
 #include "base/rng.h"
 #include "io/net/ssh_tunnel.h"
 #include "kafka/client/bootstrap.h"
@@ -16,10 +17,27 @@
 
 #include <fmt/format.h>
 #include <future>
+#include <set>
 
 namespace ctl {
 
 namespace {
+
+std::optional<app::DirectChange> client_change;
+
+void record_client_change(const Invocation& call, const BrokerAccess& access, const Impacts& impacts) {
+    if (impacts.empty()) return;
+
+    std::set<std::string> names;
+    for (const api::Impact& impact : impacts) names.insert(impact.names.begin(), impact.names.end());
+    if (names.empty() && !call.arguments.empty()) names.insert(call.arguments.front());
+
+    const char* action = "StartLoadGenerators";
+    if (call.command_name == "produce") action = "ProduceRecords";
+    if (call.command_name == "consume") action = "ConsumeInGroup";
+    client_change.emplace(access.data_dir, access.cluster_id, action,
+                          std::vector(names.begin(), names.end()));
+}
 
 std::unique_ptr<client::WaitingClient> make_client(const Invocation& call, const BrokerAccess& access) {
     auto options = unwrap(client_options_of(access));
@@ -93,6 +111,8 @@ std::unique_ptr<client::WaitingClient> connect_external(const Invocation& call, 
         advertised.push_back(net::Endpoint(broker.host, static_cast<std::uint16_t>(broker.port)).text());
     for (const api::Impact& impact : impacts)
         unwrap(contexts::check_other_contexts(selected, access.cluster_id, advertised, impact.effect));
+
+    record_client_change(call, access, impacts);
     return client;
 }
 
@@ -131,7 +151,14 @@ BrokerAccess broker_access_of(const Invocation& call, const Impacts& impacts) {
         return access;
     }
 
-    return local_access(BlockingSession(call, BlockingSession::Rows::with));
+    BrokerAccess access = local_access(BlockingSession(call, BlockingSession::Rows::with));
+    record_client_change(call, access, impacts);
+    return access;
+}
+
+void record_client_success() {
+    if (client_change) client_change->finish(api::ChangeOutcome::succeeded);
+    client_change.reset();
 }
 
 std::unique_ptr<client::WaitingClient> connect_client(const Invocation& call, const Impacts& impacts) {

@@ -26,6 +26,8 @@ base::Result<client::ClusterOptions> client_options_of(const BrokerAccess& acces
 /// reading. They throw a Failure.
 BrokerAccess broker_access_of(const Invocation& call, const Impacts& impacts);
 std::unique_ptr<client::WaitingClient> connect_client(const Invocation& call, const Impacts& impacts);
+/// Those two also record the `impacts` as a change. Its outcome is unknown unless this is called.
+void record_client_success();
 /// For reading records from any cluster, not only the selected one.
 std::unique_ptr<client::WaitingClient> connect_reader(const Invocation& call,
                                                       const ClusterSelection& cluster);

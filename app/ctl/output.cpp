@@ -1,4 +1,5 @@
 #include "app/ctl/output.h"
+#include "api/change_text.h"
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/external/production_guard.h"
 #include "app/ctl/input_file.h"
@@ -180,6 +181,10 @@ bool agrees(const Invocation& call, const std::string& prompt) {
 }
 
 void confirm(const Invocation& call, const std::string& prompt, const Impacts& impacts) {
+    const bool needs_warning =
+        std::ranges::any_of(impacts, api::is_irreversible) && !prompt.contains("undone");
+    if (needs_warning && !call.has("--yes")) std::cerr << "This cannot be undone.\n";
+
     if (const auto context = selected_context(call)) {
         unwrap(check_impacts(call, *context, impacts, prompt));
         if (needs_typed_names(*context, impacts)) return;

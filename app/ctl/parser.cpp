@@ -62,6 +62,7 @@ constexpr std::array value_kinds{
     ValueKind{"CERTIFICATE", "a file with a certificate", Completion::files},
     ValueKind{"KEY-FILE", "a file with its key", Completion::files},
     ValueKind{"NUMBER", "the number of a key", Completion::nothing},
+    ValueKind{"CHANGE", "the ID of a change", Completion::nothing},
     ValueKind{"SERIAL", "the serial number of a certificate", Completion::nothing},
     ValueKind{"COMMAND", "a command to run", Completion::programs},
 };

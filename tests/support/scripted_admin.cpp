@@ -102,6 +102,8 @@ api::ConfigResponse ScriptedSession::config_of(const api::ConfigResource& owner)
 
 void ScriptedSession::alter_config(const api::AlterConfig& alter) {
     if (alter.validate_only) return;
+    ++cluster_.last_change_id;
+    feed_.put(cluster_);
 
     const bool of_topic = alter.owner.kind == api::ConfigResource::topic;
     auto& own = of_topic ? overrides_[alter.owner.name] : broker_overrides_[alter.owner.name];

@@ -1,5 +1,6 @@
 #include "support/scripted_session.h"
 
+#include "api/commands/change_commands.h"
 #include "api/commands/layout_commands.h"
 #include "api/commands/monitoring_commands.h"
 #include "api/commands/progress_commands.h"
@@ -53,6 +54,20 @@ void encode_sample_values(const api::ResponseBody& response, api::RecordsRespons
     page.schemas = {std::make_shared<serde::ResolvedSchema>(api::to_lookup(schema->schema.id, *schema))};
 }
 
+/// Nothing is at stake, and an undo resets the keys of the last AlterConfig.
+api::ResponseBody scripted_change_response(const api::Command& command,
+                                           const std::vector<api::Command>& earlier) {
+    if (command.is<api::PreviewChange>()) return api::ChangePreview{};
+    if (command.is<api::DescribeChanges>()) return api::ChangesResponse{};
+
+    const auto last = std::ranges::find_last_if(earlier, &api::Command::is<api::AlterConfig>);
+    if (last.empty()) return api::Failed{base::ErrorCategory::not_found, "There is no change to undo."};
+
+    api::AlterConfig inverse = last.front().get<api::AlterConfig>();
+    for (auto& [key, value] : inverse.changes) value.reset();
+    return api::UndoPlan{{.id = 1, .action = "AlterConfig"}, inverse};
+}
+
 } // namespace
 
 ScriptedSession::ScriptedSession(api::ClusterLayout layout, std::string data_dir)
@@ -99,6 +114,11 @@ api::RequestId ScriptedSession::submit(api::Command command) {
     if (command.is_one_of(api::MonitoringCommands()) || command.is<api::DescribeTraffic>() ||
         command.is<api::DescribeGroupProgress>()) {
         feed_.respond(request_id, watch(command));
+        return request_id;
+    }
+
+    if (command.is_one_of(api::ChangeCommands())) {
+        feed_.respond(request_id, scripted_change_response(command, commands_));
         return request_id;
     }
 

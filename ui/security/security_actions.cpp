@@ -1,6 +1,7 @@
 #include "ui/security/security_actions.h"
 
 #include "analysis/text/denial_text.h"
+#include "ui/core/changes/undo.h"
 #include "ui/core/client_config/connect_dialog.h"
 #include "ui/core/models/translated.h"
 #include "ui/core/panes/confirm_deletion.h"
@@ -92,20 +93,18 @@ void confirmUserRemoval(ClusterContext& cluster, Banner& banner, const QString& 
 
 void removeAcl(ClusterContext& cluster, Banner& banner, const api::Acl& acl,
                const std::function<void()>& done) {
-    const auto undo = [&cluster, &banner, acl, done] {
-        submitOrShowError(cluster, api::AddAcls{{acl}}, &banner, done);
-    };
-
-    const auto report = [&cluster, &banner, acl, undo](Reply<api::AclsResponse> reply) {
+    const auto report = [&cluster, &banner, acl, done](qint64 change, Reply<api::AclsResponse> reply) {
         QStringList sentences{
             SecurityActions::tr("Removed the ACL “%1”.").arg(translated(api::acl_sentence(acl)))};
         if (reply) sentences << aclChangeWarnings({.removed = {acl}}, reply->acls, isOpenByDefault(cluster));
         banner.showMessage(sentences.size() > 1 ? Banner::Kind::warning : Banner::Kind::info,
-                           sentences.join(u' '), SecurityActions::tr("Undo"), undo);
+                           sentences.join(u' '), SecurityActions::tr("Undo"),
+                           [&cluster, &banner, change, done] { promptUndo(cluster, &banner, change, done); });
     };
 
     submitOrShowError(cluster, api::RemoveAcls{{acl}}, &banner, [&cluster, &banner, report, done] {
-        cluster.bridge().ask(api::DescribeAcls{}, &banner, report);
+        const qint64 change = cluster.bridge().cluster().last_change_id;
+        cluster.bridge().ask(api::DescribeAcls{}, &banner, std::bind_front(report, change));
         if (done) done();
     });
 }

@@ -2,6 +2,7 @@
 
 #include "api/commands/destructive_configs.h"
 #include "app/ctl/blocking_session.h"
+#include "app/ctl/commands/changes.h"
 #include "app/ctl/commands/group_offsets.h"
 #include "app/ctl/commands/schemas_topic_guard.h"
 #include "app/ctl/output.h"
@@ -101,8 +102,10 @@ void warn_if_no_such_group(BlockingSession& cluster, const ConfigResource& owner
     }
 }
 
-void alter_configs(const Invocation& call, const ConfigTarget& target, const api::AlterConfig& command) {
-    confirm_schemas_policy(call, command);
+void alter_configs(const Invocation& call, const ConfigTarget& target, api::AlterConfig command) {
+    command.validate_only = call.has("--dry-run");
+    if (!command.validate_only) confirm_schemas_policy(call, command);
+
     // Kafka accepts any key here because plugins define their own, so only warn.
     for (const auto& [key, value] : command.changes) {
         const ConfigResource::Kind kind = command.owner.kind;
@@ -114,14 +117,17 @@ void alter_configs(const Invocation& call, const ConfigTarget& target, const api
     }
 
     const std::string confirmation =
-        fmt::format("Updated {} of {}.", pluralize(std::ssize(command.changes), "config"), target.label);
-    if (call.has("--rolling")) {
-        return BlockingSession(call, BlockingSession::Rows::with)
-            .execute_with_progress(command, "Applying the configs", restart_progress, confirmation);
-    }
+        command.validate_only ? "Dry run: the configs are valid, and nothing was changed."
+                              : fmt::format("Updated {} of {}.",
+                                            pluralize(std::ssize(command.changes), "config"), target.label);
 
-    BlockingSession cluster(call);
-    if (command.owner.kind == ConfigResource::all_brokers) check_dynamic(cluster, command);
+    const bool is_rolling = call.has("--rolling");
+    BlockingSession cluster(call, is_rolling ? BlockingSession::Rows::with : BlockingSession::Rows::without);
+    if (!is_rolling && command.owner.kind == ConfigResource::all_brokers) check_dynamic(cluster, command);
+
+    review_stakes(call, cluster, command);
+    if (is_rolling)
+        return cluster.execute_with_progress(command, "Applying the configs", restart_progress, confirmation);
 
     const auto done = cluster.request(command);
     if (done) {
@@ -220,6 +226,8 @@ Commands config_commands() {
     const Option rolling{
         "--rolling", "",
         "Allow changes to static broker configs, applied with a rolling restart (local cluster only)"};
+    const Option dry_run{"--dry-run", "",
+                         "Validate the configs, and count the records that retention would delete"};
     return {
         {"config describe",
          "RESOURCE...",
@@ -238,7 +246,7 @@ Commands config_commands() {
          "Set configs",
          Target::brokers,
          config_set,
-         {rolling, yes_option},
+         {rolling, dry_run, yes_option},
          "RESOURCE is `topic NAME`, `group ID`, `broker ID`, `broker-logger ID` or `cluster`. With "
          "--rolling, it can be omitted.\n"
          "  ripariumctl config set topic orders retention.ms=3600000\n"
@@ -251,7 +259,7 @@ Commands config_commands() {
          "Reset configs to their defaults",
          Target::brokers,
          config_unset,
-         {rolling, yes_option},
+         {rolling, dry_run, yes_option},
          "  ripariumctl config unset topic orders retention.ms"},
     };
 }

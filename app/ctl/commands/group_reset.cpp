@@ -1,6 +1,6 @@
 // ripariumctl group reset.
 
-#include "api/commands/group_commands.h"
+#include "api/change_text.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 #include <fmt/ranges.h>
+#include <iostream>
 #include <set>
 
 namespace ctl {
@@ -42,7 +43,7 @@ api::OffsetReset parse_reset_target(const Invocation& call) {
 
 std::string reset_table(const api::OffsetResetPlan& plan) {
     Table table{"TOPIC", "PARTITION", "BEFORE", "AFTER"};
-    for (const auto& [after, before, lag] : plan.steps) {
+    for (const auto& [after, before, lag, skipped] : plan.steps) {
         table.row({after.topic, std::to_string(after.partition), before ? std::to_string(*before) : "-",
                    std::to_string(after.offset)});
     }
@@ -51,13 +52,23 @@ std::string reset_table(const api::OffsetResetPlan& plan) {
 
 boost::json::array reset_json(const api::OffsetResetPlan& plan) {
     boost::json::array all;
-    for (const auto& [after, before, lag] : plan.steps) {
+    for (const auto& [after, before, lag, skipped] : plan.steps) {
         all.push_back({{"topic", after.topic},
                        {"partition", after.partition},
                        {"before", before ? boost::json::value(*before) : boost::json::value()},
-                       {"after", after.offset}});
+                       {"after", after.offset},
+                       {"skipped", before ? boost::json::value(skipped) : boost::json::value()}});
     }
     return all;
+}
+
+/// One line, or nothing if the group stays where it is.
+std::string reset_stakes(const api::OffsetResetPlan& plan) {
+    api::ChangePreview preview;
+    for (const api::OffsetResetPlan::Step& step : plan.steps) preview.count(step);
+
+    const std::string text = api::preview_text(preview).english();
+    return text.empty() ? text : text + '\n';
 }
 
 void group_reset(const Invocation& call) {
@@ -86,7 +97,8 @@ void group_reset(const Invocation& call) {
     const bool dry_run = call.has("--dry-run");
     if (!dry_run) {
         const api::ResetGroup command{id, plan->offsets()};
-        confirm(call, fmt::format("{}Reset these offsets of group {}?", table, id), {command.impact()});
+        confirm(call, fmt::format("{}{}Reset these offsets of group {}?", table, reset_stakes(*plan), id),
+                {command.impact()});
         if (const auto done = cluster.request(command); !done) throw group_failure(done.error(), id);
     }
 
@@ -94,6 +106,7 @@ void group_reset(const Invocation& call) {
         print_json(reset_json(*plan));
     else
         print(table);
+    std::cerr << reset_stakes(*plan);
     if (!dry_run) return report_done(fmt::format("Reset the offsets of group {} in {}.", id, count));
     report_done(fmt::format("Dry run: no offsets were changed.{}",
                             plan->has_members ? " Stop the group's members before the reset." : ""));

@@ -1,6 +1,7 @@
 // The ripariumctl reassign commands that run, list and control plans and single moves.
 
 #include "app/ctl/blocking_session.h"
+#include "app/ctl/commands/changes.h"
 #include "app/ctl/external/cleanup_process.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
@@ -100,7 +101,7 @@ std::string cancelled_plan_text(const api::PlanProgress& plan) {
     return plan_result_text(
         fmt::format("The plan was cancelled after {} of {}.{}", plan.moves_done,
                     pluralize(plan.moves, "move"),
-                    plan.moves_done > 0 ? " 'reassign revert' undoes what was completed." : ""),
+                    plan.moves_done > 0 ? " 'cluster undo' undoes what was completed." : ""),
         plan);
 }
 
@@ -169,11 +170,7 @@ void review_and_start_plan(const Invocation& call, BlockingSession& cluster, con
 }
 
 void reassign_execute(const Invocation& call) {
-    const auto limits = read_plan_limits(call);
-    const auto plan = read_plan_file(call.arguments[0]);
-
-    BlockingSession cluster(call, BlockingSession::Rows::with);
-    review_and_start_plan(call, cluster, plan, limits);
+    review_and_run_plan(call, read_plan_file(call.arguments[0]));
 }
 
 void reassign_revert(const Invocation& call) {
@@ -327,6 +324,13 @@ constexpr Option plan_no_wait_option{"--no-wait", "",
 
 } // namespace
 
+void review_and_run_plan(const Invocation& call, const api::ClusterPlan& plan) {
+    const auto limits = read_plan_limits(call);
+
+    BlockingSession cluster(call, BlockingSession::Rows::with);
+    review_and_start_plan(call, cluster, plan, limits);
+}
+
 Commands reassign_commands() {
     return {
         {"reassign execute",
@@ -387,6 +391,7 @@ Commands reassign_commands() {
          reassign_revert,
          {plan_throttle_option, moves_per_broker_option, assume_free_option, plan_no_wait_option, yes_option,
           output_option},
+         "It does what 'cluster undo' does for that plan, even if other changes have followed.\n"
          "  ripariumctl reassign revert"},
 
         {"reassign dismiss",

@@ -11,6 +11,7 @@
 #include "api/commands/topic_commands.h"
 #include "api/rows/internal.h"
 #include "app/ctl/blocking_session.h"
+#include "app/ctl/commands/changes.h"
 #include "app/ctl/commands/group_offsets.h"
 #include "app/ctl/commands/schemas_topic_guard.h"
 #include "app/ctl/option_values.h"
@@ -428,6 +429,7 @@ void topic_alter(const Invocation& call) {
     const api::AddPartitions grow{name, partitions};
     if (partitions > 0) confirm_in_production(call, {alter.impact(), grow.impact()});
     confirm_schemas_policy(call, alter);
+    review_stakes(call, cluster, alter);
     if (!alter.changes.empty())
         cluster.execute(alter, fmt::format("Updated the configs of {}.", subject), subject);
     if (partitions == 0) return;

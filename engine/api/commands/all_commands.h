@@ -2,6 +2,7 @@
 // Every command and response type, except those of features. Only the IPC codec and tests should include
 // this, because a source that does is recompiled whenever any command changes.
 
+#include "api/commands/change_commands.h"
 #include "api/commands/cleanup_commands.h"
 #include "api/commands/config_commands.h"
 #include "api/commands/fault_commands.h"
@@ -19,6 +20,7 @@
 #include "api/commands/resource_commands.h"
 #include "api/commands/security_commands.h"
 #include "api/commands/session_commands.h"
+#include "api/commands/snapshot_commands.h"
 #include "api/commands/storage_commands.h"
 #include "api/commands/template_commands.h"
 #include "api/commands/topic_commands.h"
@@ -34,12 +36,13 @@ using AllCommands =
              TransactionCommands() + FaultRuleCommands() + CaptureCommands() + LoadGeneratorCommands() +
              MetadataCommands() + SessionCommands() + ResourceCommands() + TrafficCommands() +
              StorageCommands() + CleanupCommands() + PlanCommands() + TemplateCommands() + ProfileCommands() +
-             ProgressCommands());
+             ProgressCommands() + SnapshotCommands() + ChangeCommands());
 using AllResponses =
     decltype(GenericResponses() + RecordResponses() + ConfigResponses() + TopicResponses() +
              FaultResponses() + GroupResponses() + MetricResponses() + QuotaResponses() + LayoutResponses() +
              SecurityResponses() + TransactionResponses() + CaptureResponses() + MetadataResponses() +
              ResourceResponses() + TrafficResponses() + CleanupResponses() + PlanResponses() +
-             TemplateResponses() + ProfileResponses() + ProgressResponses());
+             TemplateResponses() + ProfileResponses() + ProgressResponses() + SnapshotResponses() +
+             ChangeResponses());
 
 } // namespace api

@@ -37,6 +37,23 @@ concept DeclaresImpact = std::same_as<decltype(&T::impact), Impact (T::*)() cons
 template <class T>
 concept DeclaresRefresh = std::same_as<decltype(&T::refresh), Refresh (T::*)() const>;
 
+/// The member that names what a command acts on, or empty.
+template <class T>
+std::string subject_of(const T& command) {
+    if constexpr (requires { std::string(command.name); })
+        return std::string(command.name);
+    else if constexpr (requires { std::string(command.topic); })
+        return std::string(command.topic);
+    else if constexpr (requires { std::string(command.subject); })
+        return std::string(command.subject);
+    else if constexpr (requires { std::string(command.group); })
+        return std::string(command.group);
+    else if constexpr (requires { std::string(command.ref.name); })
+        return std::string(command.ref.name);
+    else
+        return {};
+}
+
 class Command : public base::OpenVariant<CommandTag> {
 public:
     Command() = default;
@@ -44,6 +61,7 @@ public:
         requires DeclaresEffect<T> || DeclaresImpact<T>
     Command(T value)
         : OpenVariant(std::move(value)), impact_(&declared_impact<T>) { // Implicit, like std::variant.
+        subject_ = [](const Command& command) { return subject_of(command.get<T>()); };
         if constexpr (DeclaresRefresh<T>)
             refresh_ = [](const Command& command) { return command.get<T>().refresh(); };
     }
@@ -52,6 +70,13 @@ public:
     Impact impact() const { return value_size() > 0 ? impact_(*this) : Impact(); }
     /// Empty for a command that does not change the brokers itself.
     Refresh refresh() const { return refresh_ && value_size() > 0 ? refresh_(*this) : Refresh(); }
+    /// See subject_of(). It lets the list of changes name the subject of a feature's command.
+    std::string subject() const { return subject_ && value_size() > 0 ? subject_(*this) : std::string(); }
+
+    /// Marks the command as the undo of a recorded change. See change_commands.h.
+    void set_undoes(std::int64_t change) { undoes_ = change; }
+    /// The ID of that change, or 0.
+    std::int64_t undoes() const { return undoes_; }
 
     /// Records that the user has confirmed the impact, which a production context requires.
     void confirm() { is_confirmed_ = true; }
@@ -68,6 +93,8 @@ private:
 
     Impact (*impact_)(const Command&) = nullptr;
     Refresh (*refresh_)(const Command&) = nullptr;
+    std::string (*subject_)(const Command&) = nullptr;
+    std::int64_t undoes_ = 0;
     bool is_confirmed_ = false;
 };
 

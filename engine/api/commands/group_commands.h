@@ -161,6 +161,8 @@ struct OffsetResetPlan {
         GroupOffset after;
         std::optional<std::int64_t> before; ///< Unset without a commit.
         std::int64_t lag = 0;               ///< After the reset.
+        /// The records in the log that the group skips, or repeats if negative. 0 without a commit.
+        std::int64_t skipped = 0;
     };
     std::vector<Step> steps;  ///< Sorted by topic and partition.
     bool has_members = false; ///< ResetGroup would fail.

@@ -101,6 +101,11 @@ struct ClusterRow {
     bool created_by_msk = false; ///< A local cluster that the MSK API created, so its AZs are fixed.
     /// For each stored file that cannot be read: its path, the cause and the next step.
     std::vector<std::string> unreadable_files;
+    /// Differs whenever DescribeChanges has another response. 0 if no change is recorded.
+    std::int64_t changes_revision = 0;
+    /// The recorded change that has ended last in this process, or 0. It is set before that change's
+    /// response.
+    std::int64_t last_change_id = 0;
 };
 
 struct AzRow {

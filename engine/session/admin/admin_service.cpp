@@ -9,6 +9,7 @@
 #include "kafka/client/drop_connections.h"
 #include "session/admin/admin_connection_state.h"
 #include "session/admin/bulk_admin.h"
+#include "session/admin/changes/change_preview.h"
 #include "session/admin/commit_verification.h"
 #include "session/admin/config_admin.h"
 #include "session/admin/group_admin.h"
@@ -214,6 +215,9 @@ void AdminService::register_topic_commands(router::CommandRouter& router) {
     add_query<api::DescribeConfig>(router, describe_config);
     add_query<api::DescribeTopicConfigs>(router, describe_many_configs);
     add_action<api::AlterConfig>(router, alter_config);
+    add_query<api::PreviewChange>(router, [this](ClusterClient& client, api::PreviewChange command) {
+        return preview_change(client, std::move(command), clock_.wall_ms());
+    });
 
     add_query<api::DumpResources>(router, dump_resources);
     add_query<api::ReadApplyLog>(router, read_apply_log);

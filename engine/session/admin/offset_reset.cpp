@@ -122,7 +122,8 @@ api::OffsetResetPlan::Step reset_step(const api::OffsetReset& reset,
     }
 
     const std::int64_t after = std::clamp(wanted, start, end);
-    return {{key.first, key.second, after}, before, end - after};
+    const std::int64_t skipped = after - std::clamp(before.value_or(after), start, end);
+    return {{key.first, key.second, after}, before, end - after, skipped};
 }
 
 } // namespace

@@ -507,4 +507,9 @@ fs::path ContextStore::plan_folder(const std::string& cluster_id) {
     return state.parent_path() / "plans" / (is_valid_name(cluster_id) ? cluster_id : std::to_string(hash));
 }
 
+fs::path ContextStore::change_folder(const std::string& cluster_id) {
+    const fs::path plan = plan_folder(cluster_id);
+    return plan.empty() ? plan : plan.parent_path().replace_filename("changes") / plan.filename();
+}
+
 } // namespace contexts

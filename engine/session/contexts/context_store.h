@@ -45,6 +45,8 @@ public:
     std::filesystem::path state_folder(const std::string& name) const;
     /// The folder of a cluster's plan, which all its contexts share. Empty without a home folder.
     static std::filesystem::path plan_folder(const std::string& cluster_id);
+    /// Likewise, for the cluster's recorded changes.
+    static std::filesystem::path change_folder(const std::string& cluster_id);
 
 private:
     std::filesystem::path folder_;

@@ -46,6 +46,10 @@ void Archive::transfer_variant(Variant& one, const std::vector<MessageType<Varia
 
 void Archive::transfer(api::Command& command) {
     transfer_variant(command, all_message_types().commands);
+
+    std::int64_t undoes = command.undoes();
+    transfer(undoes);
+    command.set_undoes(undoes);
 }
 
 void Archive::transfer(api::ResponseBody& response) {

@@ -5,6 +5,7 @@
 #include "platform/posix_disk.h"
 #include "platform/private_files.h"
 #include "services/monitoring/monitor.h"
+#include "session/admin/changes/change_log.h"
 #include "session/admin/plans/plan_journal.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/data_dir.h"
@@ -15,6 +16,7 @@
 #include "session/local/history/event_history.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/at_rest.h"
+#include "session/local/snapshots/snapshot_store.h"
 #include "session/local/tiered/remote_store_factory.h"
 #include "session/local/tiered/store_fence.h"
 #include "session/local/tiered/store_lifecycle.h"
@@ -76,6 +78,7 @@ bool belongs_to_cluster(const fs::path& entry) {
     // "kafka" is also a common name for an installation of Apache Kafka, which has a "bin" folder.
     if (exact == kafka_export_folder)
         return !fs::exists(entry / "bin", error) && fs::exists(entry / "controller-101.properties", error);
+    if (exact == snapshots_folder) return is_real_folder(entry);
     if (exact == "security" || exact == remote_storage_folder ||
         std::ranges::count(base::extensions<Extension>(), exact, &Extension::data_folder) > 0 ||
         is_numbered_name(exact, "broker-") || is_numbered_name(exact, "lost-broker-") ||
@@ -89,7 +92,7 @@ bool belongs_to_cluster(const fs::path& entry) {
          {node_list_name, loss_list_name, event_history_name, binary_history_name, control_socket_name,
           account_file, remote_folder_marker, remote_generations_file, monitoring::store_name,
           monitoring::settings_name, replaced_quotas_file, admin::plan_journal_name, admin::plan_status_name,
-          router::template_file_name, ".turn", "audit.jsonl", "schema-ids.json"})
+          admin::change_log_name, router::template_file_name, ".turn", "audit.jsonl", "schema-ids.json"})
         if (name == known) return true;
     return is_numbered_name(name, "audit.", ".jsonl");
 }

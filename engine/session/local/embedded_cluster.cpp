@@ -6,6 +6,7 @@
 #include "session/local/feature_host.h"
 #include "session/local/lifecycle.h"
 #include "session/local/services/access_service.h"
+#include "session/local/services/change_service.h"
 #include "session/local/services/default_port_service.h"
 #include "session/local/services/ipc_service.h"
 #include "session/local/services/local_admin_service.h"
@@ -16,6 +17,7 @@
 #include "session/local/services/stored_files_service.h"
 #include "session/local/services/topology_service.h"
 #include "session/local/services/workload_service.h"
+#include "session/local/snapshots/snapshot_service.h"
 #include "session/local/tiered/remote_segments_service.h"
 #include "session/local/tiered/tiered_storage_service.h"
 #include "session/router/capabilities.h"
@@ -30,15 +32,16 @@ struct EmbeddedCluster::Services {
     Services(api::ClusterLayout layout, EmbeddedOptions options)
         : cluster(std::move(layout), std::move(options),
                   [this](api::RequestId request_id, api::ResponseBody body) {
+                      changes.recorder().on_response(request_id, body);
                       ipc.deliver(request_id, std::move(body));
                   }) {
         // The hooks run in this order. The admin commands come before the services that decorate them.
-        cluster.services = {&encryption,     &account,         &security, &local_admin,
-                            &document,       &monitoring,      &faults,   &recovery,
-                            &log_cleanup,    &topology,        &restarts, &static_config,
-                            &tiered_storage, &remote_segments, &workload, &default_port};
+        cluster.services = {&snapshots, &encryption,  &account,       &security,       &local_admin,
+                            &document,  &monitoring,  &faults,        &recovery,       &log_cleanup,
+                            &topology,  &restarts,    &static_config, &tiered_storage, &remote_segments,
+                            &workload,  &default_port};
         for (const Extension& extension : base::extensions<Extension>()) extension.add_services(features);
-        cluster.services.insert(cluster.services.end(), {&access, &history, &stored_files, &ipc});
+        cluster.services.insert(cluster.services.end(), {&access, &history, &changes, &stored_files, &ipc});
 
         lifecycle.register_commands(cluster.commands);
         for (ClusterService* service : cluster.services) service->register_commands(cluster.commands);
@@ -46,6 +49,7 @@ struct EmbeddedCluster::Services {
 
         cluster.row.capabilities = router::capabilities_of(cluster.commands);
         lifecycle.publish_initial_state();
+        changes.recorder().refresh();
     }
 
     void on_stopped() {
@@ -54,6 +58,7 @@ struct EmbeddedCluster::Services {
     }
 
     ClusterContext cluster;
+    ChangeService changes{cluster};
     ClusterApprovals approvals{cluster};
     admin::AdminService admin{cluster.control, cluster.clock, cluster.responder, cluster.commands};
     EncryptionService encryption{cluster, approvals};
@@ -63,7 +68,7 @@ struct EmbeddedCluster::Services {
     DocumentService document{cluster};
     HistoryService history{cluster};
     StoredFilesService stored_files{cluster};
-    IpcService ipc{cluster, history};
+    IpcService ipc{cluster, history, std::bind_front(&admin::ChangeRecorder::submit, &changes.recorder())};
     MonitoringService monitoring{cluster, approvals, [this] { history.save_new_events(); }};
     FaultService faults{cluster, monitoring.request_capture()};
     LogCleanupService log_cleanup{cluster};
@@ -81,6 +86,7 @@ struct EmbeddedCluster::Services {
         cluster.commands, cluster.responder,
         [this] { return template_store_of(cluster.options.document, cluster.data_dir.path()); }};
     Lifecycle lifecycle{cluster, approvals, encryption, document, admin, [this] { on_stopped(); }};
+    SnapshotService snapshots{cluster, lifecycle, workload};
 
     bool shutting_down = false;
     std::promise<void> shut_down;
@@ -107,8 +113,8 @@ EmbeddedCluster::~EmbeddedCluster() {
 api::RequestId EmbeddedCluster::submit(api::Command command) {
     ClusterContext& cluster = services_->cluster;
     const api::RequestId request_id = cluster.responder.next_request_id();
-    cluster.control.post([&cluster, request_id, command = std::move(command)]() mutable {
-        cluster.commands.dispatch(request_id, std::move(command));
+    cluster.control.post([&changes = services_->changes, request_id, command = std::move(command)]() mutable {
+        changes.recorder().submit(request_id, std::move(command));
     });
     return request_id;
 }

@@ -42,6 +42,7 @@ ON_A_RUNNING_CLUSTER = {
     'certificate revoke': '--name CN=app',
     'cluster key delete': '1 --master-key {folder}/key',
     'cluster tiered-storage enable': '',
+    'cluster undo': '',
     'config set': 'topic _schemas cleanup.policy=delete',
     'config unset': 'topic _schemas cleanup.policy',
     'fault broker lose-volume': '1',
@@ -108,8 +109,8 @@ class Confirmations(ContextTest):
                 'topic create orders:1 -r 3',
                 'produce orders',
                 'group reset billing -t orders --to-earliest --yes',
-                'acl allow --principal bob --operation read -g other',
                 f'schema register orders-value {self.folder}/int.avsc',
+                'acl allow --principal bob --operation read -g other',
             ):
                 server.ctl(*line.split(), stdin='record\n')
 

@@ -52,8 +52,12 @@ class AnyCluster:
         self.assert_settled([NEW] * 3)
 
         self.assertIn('Nothing to do', self.ctl('reassign orders 0 4,2,3').stderr)
-        self.ctl('reassign revert --yes')
+        self.ctl('cluster undo --yes')
         self.assert_settled([OLD] * 3)
+
+        plan, *_, undo = self.json('cluster changes')
+        self.assertEqual(plan['values'][0], {'key': 'orders-0', 'before': '1,2,3', 'after': '4,2,3'})
+        self.assertEqual((plan['undone_by'], undo['outcome']), (undo['id'], 'succeeded'))
 
     def test_ctrl_c_restores_the_replicas_in_their_order(self):
         process = self.start_slow_plan()

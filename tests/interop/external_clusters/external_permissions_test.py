@@ -44,6 +44,8 @@ NO_REGISTRY, NO_CONNECT, NO_SQL = (
 EXPECTED = {
     'status': (0, r'(?s)unknown.*1 topic.*Cannot read log sizes: .*Describe on the cluster'),
     'cluster events': (2, 'Pass --follow'),
+    'cluster changes': (0, '(?i)change'),
+    'cluster undo 999': (1, 'No change 999'),
     'broker list': (0, 'online'),
     'metrics top --once': (0, 'shared'),
     'metrics': (0, r'GlobalTopicCount +1'),

@@ -150,9 +150,8 @@ class ClientCommands:
             (['--to-offset', '99', '--topic', 'read'], 10),
         ):
             response = json.loads(self.ctl('group', 'reset', group, *args, '-o', 'json', '--yes'))
-            self.assertEqual(
-                response, [{'topic': 'read', 'partition': 0, 'before': before, 'after': after}], args
-            )
+            offsets = {'before': before, 'after': after, 'skipped': after - before}
+            self.assertEqual(response, [{'topic': 'read', 'partition': 0, **offsets}], args)
             before = after
 
         self.assertIn('requires exactly one of', self.ctl('group', 'reset', group, '--yes', code=2))

@@ -2,6 +2,7 @@
 
 #include "ui/context.h"
 
+#include "api/commands/change_commands.h"
 #include "support/test_program.h"
 #include "ui/applications/quotas/quota_dialog.h"
 #include "ui/applications/quotas/quota_text.h"
@@ -128,10 +129,18 @@ private slots:
         QCOMPARE(sent.size(), std::size_t{1});
         QVERIFY(!sent[0].second.changes.at("producer_byte_rate").has_value());
 
+        rig.session->next.cluster = rig.cluster->bridge().cluster();
+        rig.session->next.cluster->last_change_id = 7;
         rig.answer(sent[0].first, api::Done{});
         QVERIFY(rig.page.findChild<ui::Banner*>()->isVisible());
 
         rig::button(rig.page, u"Undo"_s)->click();
+        const auto [request, undo] = rig.sent<api::PlanUndo>().at(0);
+        QCOMPARE(undo.id, 7);
+
+        rig.answer(request,
+                   api::UndoPlan{{.id = 7}, api::AlterQuota{billing, {{"producer_byte_rate", 1e6}}}});
+        rig::button(rig.page, u"Undo the change"_s)->click();
         sent = rig.sent<api::AlterQuota>();
         QCOMPARE(sent.size(), std::size_t{2});
         QCOMPARE(sent[1].second.owner, billing);

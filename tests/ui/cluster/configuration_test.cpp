@@ -3,6 +3,7 @@
 #ifndef Q_MOC_RUN
 #include "session/local/embedded_cluster.h"
 #endif
+#include "api/commands/change_commands.h"
 #include "ui/context.h"
 
 #include "support/test_program.h"
@@ -126,10 +127,6 @@ private slots:
         QVERIFY(!model.changes().at("segment.bytes").has_value());
         QCOMPARE(model.find("segment.bytes", ui::ConfigModel::value).data().toString(), u"7"_s);
         QVERIFY(!model.canReset(model.find("cleanup.policy")));
-
-        const auto back = model.inverseChanges();
-        QVERIFY(back);
-        QCOMPARE(back->at("segment.bytes"), std::optional<std::string>("1000"));
     }
     void keys_can_be_filtered_by_documentation_text_and_by_override() {
         ui::ConfigModel model(ConfigResource::topic);
@@ -224,20 +221,26 @@ private slots:
         QCOMPARE(lines->index(0, 1).data().toString(), u"7 days"_s);
         QCOMPARE(lines->index(0, 2).data().toString(), u"1 day"_s);
 
+        rig.answer(rig.sent<api::PreviewChange>().at(0).first,
+                   api::ChangePreview{.deleted = 900, .unread = {{"billing", 40}}});
+        const QString stakes = dialog->findChild<QLabel*>(u"stakes"_s)->text();
+        VERIFY_CONTAINS(stakes, u"deletes up to 900 records");
+        VERIFY_CONTAINS(stakes, u"billing (40)");
+
         rig::button(*dialog, u"Save"_s)->click();
         auto sent = rig.sent<api::AlterConfig>();
         QCOMPARE(sent.size(), std::size_t{2});
         QVERIFY(!sent[1].second.validate_only);
         QCOMPARE(sent[1].second.changes.at("retention.ms"), std::optional<std::string>("86400000"));
 
+        rig.session->next.cluster = rig.cluster->bridge().cluster();
+        rig.session->next.cluster->last_change_id = 7;
         rig.answer(sent[1].first, api::Done{});
         rig.respondWith({entry("retention.ms", "86400000", 5, ConfigSource::topic)});
         VERIFY_EMPTY(rig.editor.model().changes());
 
         rig::button(rig.editor, u"Undo"_s)->click();
-        sent = rig.sent<api::AlterConfig>();
-        QCOMPARE(sent.size(), std::size_t{3});
-        QVERIFY(!sent[2].second.changes.at("retention.ms").has_value());
+        QCOMPARE(rig.sent<api::PlanUndo>().at(0).second.id, 7);
     }
     void the_value_editor_offers_default_unlimited_and_custom() {
         ConfigEditorFixture rig;

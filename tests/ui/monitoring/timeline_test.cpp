@@ -22,6 +22,24 @@ QColor colorOf(api::EventBody what) {
     return ui::colorsOf(ui::severityOf({0, std::move(what)})).shape;
 }
 
+api::Change retentionChange() {
+    return {.id = 1,
+            .time_ms = 2000,
+            .action = "AlterConfig",
+            .subjects = {"topic orders"},
+            .values = {{"retention.ms", "9000", "5"}},
+            .has_old_values = true,
+            .outcome = api::ChangeOutcome::succeeded};
+}
+
+void publishChanges(rig::Context& context, std::vector<api::Change> changes) {
+    context.session->next.cluster = context.cluster->bridge().cluster();
+    ++context.session->next.cluster->changes_revision;
+    context.drain();
+    context.answer(context.sent<api::DescribeChanges>().back().first,
+                   api::ChangesResponse{std::move(changes)});
+}
+
 } // namespace
 
 class TimelineTest : public QObject {
@@ -116,6 +134,57 @@ private slots:
 
         inspector->dismiss();
         QVERIFY(!table->selectionModel()->hasSelection());
+    }
+
+    void changes_are_listed_among_the_events_and_follow_their_outcome() {
+        rig::Context context;
+        ui::TimelineModel model(context.cluster->bridge(), nullptr);
+        context.session->next.events = {{1000, api::TopicDeleted{"a"}}, {9000, api::TopicDeleted{"b"}}};
+
+        api::Change change = retentionChange();
+        change.outcome = api::ChangeOutcome::unknown;
+        publishChanges(context, {change});
+        QCOMPARE(model.group(1).message(),
+                 u"Change configs: topic orders · retention.ms: 9000 → 5 (unknown)"_s);
+
+        change.outcome = api::ChangeOutcome::failed;
+        publishChanges(context, {change});
+        QCOMPARE(model.rowCount(), 3);
+        VERIFY_CONTAINS(model.group(1).message(), u"(failed)");
+    }
+
+    void charts_mark_the_changes_that_had_an_effect() {
+        rig::Context context;
+        const ui::ChangeList& changes = ui::ChangeList::of(context.cluster->bridge());
+        publishChanges(
+            context, {retentionChange(), {.id = 2, .time_ms = 2500, .outcome = api::ChangeOutcome::failed}});
+
+        const std::vector<ui::ChartMark> marks = changes.marksBetween(1000, 3000);
+        QCOMPARE(marks.size(), 1U);
+        QCOMPARE(marks[0].text, u"Change configs: topic orders"_s);
+        VERIFY_EMPTY(changes.marksBetween(3000, 4000));
+    }
+
+    void a_change_is_undone_from_its_row_or_says_why_not() {
+        rig::Context context;
+        ui::TimelinePage page(*context.cluster);
+        page.show();
+        publishChanges(context, {retentionChange(), {.id = 2, .time_ms = 3000, .action = "DeleteTopics"}});
+
+        auto* table = page.findChild<QTableView*>();
+        auto* undo = page.findChild<QPushButton*>(u"undoChange"_s);
+        table->selectRow(1);
+        QVERIFY(!undo->isEnabled());
+        VERIFY_CONTAINS(undo->toolTip(), u"Only configs, ACLs, quotas");
+
+        table->selectRow(0);
+        undo->click();
+        const api::AlterConfig inverse{{api::ConfigResource::topic, "orders"}, {{"retention.ms", "9000"}}};
+        context.answer(context.sent<api::PlanUndo>().at(0).first, api::UndoPlan{retentionChange(), inverse});
+        VERIFY_EMPTY(context.sent<api::AlterConfig>());
+
+        rig::button(page, u"Undo the change"_s)->click();
+        QCOMPARE(context.sent<api::AlterConfig>().at(0).second.changes, inverse.changes);
     }
 
     void the_timeline_has_an_empty_state() {

@@ -355,6 +355,8 @@ private slots:
 
         QTRY_VERIFY(f.button(u"Undo"_s));
         f.button(u"Undo"_s)->click();
+        QTRY_VERIFY(f.button(u"Undo the change"_s));
+        f.button(u"Undo the change"_s)->click();
         QVERIFY(f.confirmByTyping(u"orders"_s));
     }
 

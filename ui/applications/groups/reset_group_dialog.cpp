@@ -1,10 +1,12 @@
 #include "ui/applications/groups/reset_group_dialog.h"
 
 #include "analysis/progress.h"
+#include "api/change_text.h"
 #include "ui/applications/groups/group_page_text.h"
 #include "ui/core/bridge/clock.h"
 #include "ui/core/editors/time_edit.h"
 #include "ui/core/models/partition_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/page_parts.h"
 
 #include <algorithm>
@@ -74,6 +76,7 @@ void ResetGroupDialog::buildTable() {
 
     body().addWidget(table, 1);
     body().addLayout(lineOf({countLabel_}, {all, none}));
+    stakesLabel_ = withName(addText({}, style::Tone::warning), "stakes");
     connect(&checked_, &CheckedRows::checksChanged, this, &ResetGroupDialog::showPlan);
 }
 
@@ -144,11 +147,16 @@ void ResetGroupDialog::showPlan() {
         OffsetChange& change = places[{entry.topic, entry.partition}];
         if (entry.offset >= 0) change.before = entry.offset;
     }
-    for (const auto& [after, before, lag] : plan_.steps) {
+
+    api::ChangePreview stakes;
+    for (const api::OffsetResetPlan::Step& step : plan_.steps) {
+        const api::GroupOffset& after = step.after;
         const bool isChecked = checked_.isChecked(resetRowKey(after.topic, after.partition));
         places[{after.topic, after.partition}] =
-            isChecked ? OffsetChange{before, after.offset, lag} : OffsetChange{before};
+            isChecked ? OffsetChange{step.before, after.offset, step.lag} : OffsetChange{step.before};
+        if (isChecked) stakes.count(step);
     }
+    setOptionalText(stakesLabel_, translated(api::preview_text(stakes)));
 
     std::vector<Line> lines;
     for (const auto& [key, place] : places) {

@@ -41,6 +41,7 @@ private:
     LinesModel model_;
     CheckedRows checked_{model_, true};
     QLabel* countLabel_ = nullptr;
+    QLabel* stakesLabel_ = nullptr;
     Choice* targetCombo_ = nullptr;
     QLineEdit* offset_ = nullptr;
     TimeEdit* time_ = nullptr;

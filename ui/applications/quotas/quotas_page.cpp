@@ -2,6 +2,7 @@
 
 #include "ui/applications/quotas/quota_dialog.h"
 #include "ui/applications/quotas/quota_text.h"
+#include "ui/core/changes/undo.h"
 
 #include <QButtonGroup>
 #include <QClipboard>
@@ -200,20 +201,18 @@ void QuotasPage::remove() {
 }
 
 void QuotasPage::submitRemoval(const api::Quota& quota) {
-    api::AlterQuota gone{quota.owner, {}}, back{quota.owner, {}};
-    for (const auto& [key, limit] : quota.limits) {
-        gone.changes[key] = std::nullopt;
-        back.changes[key] = limit;
-    }
+    api::AlterQuota gone{quota.owner, {}};
+    for (const auto& [key, limit] : quota.limits) gone.changes[key] = std::nullopt;
 
     const QString entityText = quotaEntityText(quota.owner);
-    cluster_.bridge().ask(std::move(gone), this, [this, entityText, back](Reply<> reply) {
+    cluster_.bridge().ask(std::move(gone), this, [this, entityText](Reply<> reply) {
         poller_->poll();
         if (reply.failed()) return banner_->showMessage(Banner::Kind::bad, reply.error());
 
+        const qint64 change = cluster_.bridge().cluster().last_change_id;
         banner_->showMessage(
             Banner::Kind::info, tr("Removed the quota of %1.").arg(entityText), tr("Undo"),
-            [this, back] { cluster_.bridge().ask(back, this, [this](Reply<>) { poller_->poll(); }); });
+            [this, change] { promptUndo(cluster_, this, change, [this] { poller_->poll(); }); });
     });
 }
 

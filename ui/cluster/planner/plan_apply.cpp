@@ -183,6 +183,10 @@ void openPlanFile(ClusterContext& cluster, const QString& path, QWidget* window)
     runInPool([path] { return readPlanFile(path); }, window, onRead);
 }
 
+void showRevertPlan(ClusterContext& cluster, const api::ClusterPlan& plan) {
+    showFixedPlan(cluster, {FixedPlan::Origin::revert, {}, plan});
+}
+
 void planRevert(ClusterContext& cluster, QWidget* window) {
     cluster.bridge().ask(
         api::GetRevertPlan{}, window, [&cluster, window](Reply<api::RevertPlanResponse> reply) {
@@ -190,7 +194,7 @@ void planRevert(ClusterContext& cluster, QWidget* window) {
                 return showMessageBox(window, PlanApply::tr("Cannot revert the plan"), reply.error());
             }
 
-            if (reply) showFixedPlan(cluster, {FixedPlan::Origin::revert, {}, reply->plan});
+            if (reply) showRevertPlan(cluster, reply->plan);
         });
 }
 

@@ -27,6 +27,7 @@ void promptSavePlan(ClusterContext& cluster, QWidget* window);
 void promptOpenPlan(ClusterContext& cluster, QWidget* window);
 void openPlanFile(ClusterContext& cluster, const QString& path, QWidget* window);
 void planRevert(ClusterContext& cluster, QWidget* window);
+void showRevertPlan(ClusterContext& cluster, const api::ClusterPlan& plan);
 
 /// What closing the clusters would discard or interrupt, or an empty string.
 QString unfinishedPlansText(const std::vector<ClusterContext*>& clusters);

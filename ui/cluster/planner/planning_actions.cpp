@@ -6,6 +6,7 @@
 #include "ui/cluster/planner/plan_goal_dialog.h"
 #include "ui/cluster/planner/planned_changes.h"
 #include "ui/cluster/planner/planning_dialogs.h"
+#include "ui/core/changes/undo.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/panes/extension_points.h"
@@ -275,6 +276,7 @@ std::vector<ActionInfo> paletteOnlyPlanningActions(const ClusterContext& cluster
 } // namespace
 
 void addPlanningActions(PaneRegistry& registry) {
+    extensions::showRevertPlan.add(showRevertPlan);
     extensions::topicsMenu.add(fillTopicsPlanMenu);
     extensions::topicHeader.add([](QBoxLayout& header, ClusterContext& cluster, const QString& topic) {
         auto* moves = new OngoingMovesLink(cluster, header.parentWidget());

@@ -5,6 +5,7 @@
 #include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/data_status.h"
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/changes/change_list.h"
 #include "ui/core/charts/chart_faults.h"
 #include "ui/core/charts/missing_metric.h"
 #include "ui/core/models/metric_text.h"
@@ -141,6 +142,7 @@ void ChartSet::poll() {
     if (!page_.isVisible() || page_.window()->isMinimized() || entries_.empty()) return;
 
     const qint64 until = range_.until == 0 ? wallMs() / 1000 : range_.until;
+    ChangeList::of(cluster_.bridge()); // Its first response then precedes those of the charts.
     faults_ = faultsBetween(cluster_.bridge(), (until - range_.span) * 1000, (until + 1) * 1000);
 
     pendingUpdates_.clear();
@@ -226,6 +228,10 @@ TimeChart::Content ChartSet::contentOf(const api::ReadSeries& request, Reply<api
     }
 
     TimeChart::Content content = chartContent(request, *reply, cluster_.bridge().rows(), current);
+
+    const qint64 until = range_.until == 0 ? wallMs() / 1000 : range_.until;
+    content.marks =
+        ChangeList::of(cluster_.bridge()).marksBetween((until - range_.span) * 1000, (until + 1) * 1000);
 
     content.faults = faults_;
     if (!sharesLegend_ && !faults_.empty()) {

@@ -2,6 +2,7 @@
 
 #include "api/commands/destructive_configs.h"
 #include "ui/core/bridge/clock.h"
+#include "ui/core/changes/undo.h"
 #include "ui/core/configuration/config_delegate.h"
 #include "ui/core/configuration/config_rules.h"
 #include "ui/core/configuration/config_value_editor.h"
@@ -85,9 +86,9 @@ QLayout* ConfigEditor::buildBar() {
     style::styleLabel(status_, style::Text::body, style::Tone::muted);
 
     undoButton_ = makeLinkButton(tr("Undo"), "undoConfiguration", this, [this] {
-        if (!undoChanges_) return;
-        confirmIfDestructive(*undoChanges_, [this] {
-            if (undoChanges_) send(*std::exchange(undoChanges_, std::nullopt), std::nullopt);
+        promptUndo(cluster_, this, savedChange_, [this] {
+            savedChange_.reset();
+            load();
         });
     });
 
@@ -242,23 +243,22 @@ void ConfigEditor::check() {
                           });
 }
 
-void ConfigEditor::send(const ConfigModel::Changes& changes, std::optional<ConfigModel::Changes> back) {
+void ConfigEditor::save() {
     ++requestSequence_;
     saving_ = true;
     refresh();
 
-    cluster_.bridge().ask(api::AlterConfig{resource_, changes}, this,
-                          [this, back = std::move(back)](Reply<> reply) {
-                              saving_ = false;
-                              if (reply.failed()) {
-                                  brokerError_ = reply.error();
-                                  return refresh();
-                              }
+    cluster_.bridge().ask(api::AlterConfig{resource_, model_.changes()}, this, [this](Reply<> reply) {
+        saving_ = false;
+        if (reply.failed()) {
+            brokerError_ = reply.error();
+            return refresh();
+        }
 
-                              model_.discardChanges();
-                              undoChanges_ = back;
-                              load();
-                          });
+        model_.discardChanges();
+        savedChange_ = cluster_.bridge().cluster().last_change_id;
+        load();
+    });
 }
 
 // ---- Review and save
@@ -319,10 +319,11 @@ void ConfigEditor::review() {
     table->setUp(lines, false);
     table->setMinimumSize(560, 180);
     dialog->body().addWidget(table, 1);
+    addStakes(*dialog, cluster_, api::AlterConfig{resource_, model_.changes()});
     dialog->openWithAction(cluster_, tr("Save"), [this, dialog] {
         dialog->accept();
         confirmIfDestructive(model_.changes(), [this] {
-            if (saveDisabledReason().isEmpty()) send(model_.changes(), model_.inverseChanges());
+            if (saveDisabledReason().isEmpty()) save();
         });
     });
 }
@@ -434,7 +435,7 @@ void ConfigEditor::refresh() {
         status = tr("Saving…");
     else if (count > 0)
         status = tr("%1 change(s) are not saved", nullptr, format::plural(count)).arg(count);
-    else if (undoChanges_)
+    else if (savedChange_)
         status = tr("Saved");
     else if (const qint64 loadedAt = property("loadedAtMs").toLongLong();
              loadedAt > 0 && cluster_.isExternal())
@@ -447,7 +448,7 @@ void ConfigEditor::refresh() {
     errorLabel_->setVisible(!notice.isEmpty() && !model_.isEmpty());
     style::setTone(errorLabel_, wrong.isEmpty() ? style::Tone::warning : style::Tone::bad);
 
-    undoButton_->setVisible(undoChanges_ && count == 0 && !saving_);
+    undoButton_->setVisible(savedChange_ && count == 0 && !saving_);
     discardButton_->setVisible(count > 0);
     refreshSaveButton();
 }

@@ -42,7 +42,7 @@ private:
     /// Calls `then`, after a confirmation in production, or if remote segments or schemas would be deleted.
     /// A change that endangers the schemas in `_schemas` is confirmed on every cluster.
     void confirmIfDestructive(const ConfigModel::Changes& changes, std::function<void()> then);
-    void send(const ConfigModel::Changes& changes, std::optional<ConfigModel::Changes> back);
+    void save();
     void onEvents(const std::vector<api::Event>& events);
     void onAvailabilityChanged();
     /// Why the configuration is unavailable. Empty if it is available.
@@ -68,11 +68,11 @@ private:
     QPushButton* undoButton_ = nullptr;
     QPushButton* discardButton_ = nullptr;
     QPushButton* saveButton_ = nullptr;
-    std::optional<ConfigModel::Changes> undoChanges_; ///< The changes that undo the last save.
-    QString keyToSelect_;                             ///< The key to select once the entries are loaded.
-    QString unavailableReason_;                       ///< The last result of unavailableReason().
-    QString brokerError_;                             ///< The broker's error from the last response.
-    int requestSequence_ = 0;                         ///< Sequence number that identifies stale validations.
+    std::optional<qint64> savedChange_; ///< The ID of the last save in the list of changes.
+    QString keyToSelect_;               ///< The key to select once the entries are loaded.
+    QString unavailableReason_;         ///< The last result of unavailableReason().
+    QString brokerError_;               ///< The broker's error from the last response.
+    int requestSequence_ = 0;           ///< Sequence number that identifies stale validations.
     bool saving_ = false;
 };
 

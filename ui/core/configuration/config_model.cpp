@@ -50,17 +50,6 @@ void ConfigModel::discardChanges() {
     emit changesChanged();
 }
 
-std::optional<ConfigModel::Changes> ConfigModel::inverseChanges() const {
-    Changes back;
-    for (const api::ConfigEntry& it : entries_) {
-        if (!changes_.contains(it.name)) continue;
-        const bool wasOwn = it.source == overrideSource_;
-        if (wasOwn && !it.value) return std::nullopt;
-        back[it.name] = wasOwn ? it.value : std::nullopt;
-    }
-    return back;
-}
-
 const api::ConfigEntry* ConfigModel::entry(const QModelIndex& index) const {
     if (!index.isValid() || index.row() >= rowCount()) return nullptr;
     return &entries_[static_cast<std::size_t>(index.row())];

@@ -38,8 +38,6 @@ public:
     const Changes& changes() const { return changes_; }
     /// Sets the pending edits before the entries are loaded. setEntries() drops those that no longer apply.
     void restoreChanges(Changes changes) { changes_ = std::move(changes); }
-    /// The changes that would undo changes(). Nullopt if one replaces a sensitive value.
-    std::optional<Changes> inverseChanges() const;
     void discardChanges();
     bool canReset(const QModelIndex& index) const;
     /// Deletes the override, so that the entry shows its default.

@@ -1,5 +1,6 @@
 #include "ui/core/panes/confirm_deletion.h"
 
+#include "api/change_text.h"
 #include "ui/core/models/translated.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/style/format.h"
@@ -28,7 +29,12 @@ void requireProductionName(DialogFrame& dialog, const QString& clusterName, cons
 DialogFrame* makeProductionDialog(const QString& clusterName, const api::Impact& impact, QWidget* window) {
     const QString title = ConfirmDeletion::tr("Change the production cluster %1?").arg(clusterName);
     auto* dialog = withName(new DialogFrame(title, {}, window), "confirmDeletion");
-    dialog->addText(translated(api::impact_text(impact)));
+
+    const api::Text risk = api::impact_text(impact);
+    const bool needsWarning = api::is_irreversible(impact) && !risk.english().contains("undone");
+    dialog->addText(
+        translated(needsWarning ? api::Text::join({risk, api::Text("This cannot be undone.")}) : risk));
+
     dialog->setSubmit(ConfirmDeletion::tr("Confirm"), [dialog] { dialog->accept(); }, DialogFrame::danger);
     requireProductionName(*dialog, clusterName, impact);
     return dialog;

@@ -15,6 +15,12 @@ struct ChartFault {
     QString text; ///< "AZ b was cut off for 50 s"
 };
 
+/// A change that the user has made, at a time in milliseconds since 1970.
+struct ChartMark {
+    qint64 timeMs = 0;
+    QString text;
+};
+
 /// Returns the highest value that is not an outlier, or 0 if there is none. Outliers are the few values that
 /// are so far above all others that they would flatten the chart. NaN is ignored.
 double highestWithoutOutliers(std::vector<double> values);

@@ -20,6 +20,7 @@
 #include <QAccessibleWidget>
 #include <QScopedValueRollback>
 #include <cmath>
+#include <ranges>
 
 namespace ui {
 
@@ -320,6 +321,14 @@ CursorReadout TimeChart::readout() const {
         return it.fromMs < (time + content_.step) * 1000 && it.untilMs >= time * 1000;
     });
     if (fault != content_.faults.end()) result.notes << fault->text;
+
+    const auto isInStep = [&](const ChartMark& mark) {
+        return mark.timeMs >= time * 1000 && mark.timeMs < (time + content_.step) * 1000;
+    };
+    constexpr int maxMarkNotes = 3;
+    for (const ChartMark& mark :
+         content_.marks | std::views::filter(isInStep) | std::views::take(maxMarkNotes))
+        result.notes << mark.text;
     return result;
 }
 
@@ -364,6 +373,7 @@ void TimeChart::drawBackground(QPainter& painter) {
     }
 
     drawFaults(painter);
+    drawMarks(painter);
     drawValueAxis(painter);
     drawTimeAxis(painter);
 
@@ -405,6 +415,17 @@ void TimeChart::drawFaults(QPainter& painter) const {
 
         const QRectF shade(left, area.top(), right - left, area.height());
         painter.fillRect(shade & area, style::colors().bad.tint);
+    }
+}
+
+void TimeChart::drawMarks(QPainter& painter) const {
+    const QRectF area = plot();
+    painter.setPen(QPen(style::colors().textMuted, 1, Qt::DashLine));
+
+    for (const ChartMark& mark : content_.marks) {
+        const qint64 time = mark.timeMs / 1000 / content_.step * content_.step;
+        const double x = std::min(xOf(static_cast<double>(time)), area.right());
+        if (x >= area.left()) painter.drawLine(QLineF(x, area.top(), x, area.bottom()));
     }
 }
 

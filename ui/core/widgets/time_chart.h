@@ -35,6 +35,7 @@ public:
         QString stepNote; ///< Says how the samples of a step were combined.
         /// Set if the last point is not a step, but the current value at this time.
         std::optional<qint64> currentTime;
+        std::vector<ChartMark> marks{}; ///< Oldest first.
     };
     struct Scale {
         std::function<QString(double)> text;
@@ -99,6 +100,7 @@ private:
     void drawSeries(QPainter& painter);
     void drawValueAxis(QPainter& painter) const;
     void drawFaults(QPainter& painter) const;
+    void drawMarks(QPainter& painter) const;
     void drawOutliers(QPainter& painter) const;
     void drawHeading(QPainter& painter) const;
     void drawLegend(QPainter& painter) const;

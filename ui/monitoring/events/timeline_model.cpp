@@ -1,6 +1,7 @@
 #include "ui/monitoring/events/timeline_model.h"
 
 #include "analysis/text/denial_text.h"
+#include "api/change_text.h"
 #include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/column_id.h"
@@ -192,6 +193,21 @@ QString faultObject(const api::FaultRow& fault) {
                               : Timeline::tr("AZ %1").arg(qt(fault.az));
 }
 
+QString changeMessage(const api::Change& change) {
+    const QString message =
+        translated(api::Text::join({api::change_title(change), api::values_text(change)}, " · "));
+    const bool isPlain = change.outcome == api::ChangeOutcome::succeeded && change.undone_by == 0;
+    return isPlain ? message : u"%1 (%2)"_s.arg(message, translated(api::outcome_text(change)));
+}
+
+/// The topic or group that the row leads to, or an empty string.
+QString changeObject(const api::Change& change) {
+    if (change.action == "ResetGroup" && !change.subjects.empty()) return qt(change.subjects.front());
+
+    const bool isOfTopic = change.config_owner && change.config_owner->kind == api::ConfigResource::topic;
+    return isOfTopic ? qt(change.config_owner->name) : QString();
+}
+
 } // namespace
 
 TimelineKind kindOf(const api::Event& event) {
@@ -243,15 +259,27 @@ QString displayName(TimelineKind kind) {
         return Timeline::tr("Access");
     case TimelineKind::settings:
         return Timeline::tr("Settings");
+    case TimelineKind::changes:
+        return Timeline::tr("My changes");
     }
     return {};
 }
 
+EventSeverity TimelineGroup::severity() const {
+    if (!change) return severityOf(event);
+
+    const bool isFine =
+        change->outcome == api::ChangeOutcome::succeeded || change->outcome == api::ChangeOutcome::started;
+    return isFine ? EventSeverity::news : EventSeverity::warning;
+}
+
 QString TimelineGroup::message() const {
+    if (change) return changeMessage(*change);
     return count == 1 ? eventMessage(event) : mergedMessage(*this);
 }
 
 QString TimelineGroup::object() const {
+    if (change) return changeObject(*change);
     if (const auto* refused = std::get_if<api::AccessRefused>(&event.body))
         return translated(api::denied_client_text(*refused));
     if (count > 1 && !partitions.empty())
@@ -310,7 +338,8 @@ void TimelineGroup::addIsr(const api::IsrChanged& isr) {
 }
 
 TimelineModel::TimelineModel(SessionBridge& bridge, QObject* parent)
-    : QAbstractTableModel(parent), history_(History::of(bridge)) {
+    : QAbstractTableModel(parent), history_(History::of(bridge)), changes_(ChangeList::of(bridge)) {
+    connect(&changes_, &ChangeList::changed, this, &TimelineModel::updateChanges);
     connect(&history_, &History::appended, this, &TimelineModel::onEventsAppended);
 
     const auto load = [this] {
@@ -318,6 +347,7 @@ TimelineModel::TimelineModel(SessionBridge& bridge, QObject* parent)
         groups_.clear();
         endResetModel();
         onEventsAppended(static_cast<int>(history_.events().size()));
+        updateChanges();
     };
 
     connect(&InternalItems::instance(), &InternalItems::changed, this, load);
@@ -340,7 +370,7 @@ TimelineGroup* TimelineModel::findSimilarGroup(const api::Event& event) {
     for (std::size_t i = 0; i < std::min(merge_window_rows, end); ++i) {
         TimelineGroup& group = groups_[end - 1 - i];
         if (event.time_ms - group.lastMs > (isDenial ? denial_merge_window_ms : merge_window_ms)) continue;
-        if (areSimilar(group.event, event)) return &group;
+        if (!group.change && areSimilar(group.event, event)) return &group;
     }
     return nullptr;
 }
@@ -351,9 +381,12 @@ void TimelineModel::add(quint64 number, const api::Event& event) {
     TimelineGroup* into = findSimilarGroup(event);
     const bool fresh = !into;
     if (fresh) {
-        if (groups_.size() >= max_groups) {
-            beginRemoveRows({}, 0, 0);
-            groups_.pop_front();
+        // The changes stay, because a failover has thousands of events.
+        const auto oldest = std::ranges::find_if(groups_, [](const TimelineGroup& it) { return !it.change; });
+        if (groups_.size() >= max_groups && oldest != groups_.end()) {
+            const auto row = static_cast<int>(oldest - groups_.begin());
+            beginRemoveRows({}, row, row);
+            groups_.erase(oldest);
             endRemoveRows();
         }
 
@@ -379,6 +412,49 @@ void TimelineModel::add(quint64 number, const api::Event& event) {
         emit dataChanged(index(row, firstColumn), index(row, columns - 1));
         return;
     }
+}
+
+void TimelineModel::updateChanges() {
+    std::map<std::pair<qint64, qint64>, const api::Change*> unlisted;
+    for (const api::Change& change : changes_.changes()) unlisted[{change.id, change.time_ms}] = &change;
+
+    for (int row = rowCount() - 1; row >= 0; --row) {
+        std::optional<api::Change>& shown = groups_[static_cast<std::size_t>(row)].change;
+        if (!shown) continue;
+
+        const auto current = unlisted.extract({shown->id, shown->time_ms});
+        if (!current) {
+            beginRemoveRows({}, row, row);
+            groups_.erase(groups_.begin() + row);
+            endRemoveRows();
+        } else if (const api::Change& now = *current.mapped(); now.outcome != shown->outcome ||
+                                                               now.undone_by != shown->undone_by ||
+                                                               now.error != shown->error) {
+            shown = now;
+            emit dataChanged(index(row, firstColumn), index(row, columns - 1));
+        }
+    }
+
+    for (const auto& [key, change] : unlisted) insertChange(*change);
+}
+
+/// A change precedes the events that it causes in the same millisecond.
+void TimelineModel::insertChange(const api::Change& change) {
+    const auto isLater = [&](const TimelineGroup& it) {
+        return it.change ? it.change->id > change.id : it.timeMs >= change.time_ms;
+    };
+    int row = rowCount();
+    while (row > 0 && isLater(group(row - 1))) --row;
+
+    TimelineGroup made;
+    made.timeMs = made.lastMs = change.time_ms;
+    made.count = 1;
+    made.kind = TimelineKind::changes;
+    made.change = change;
+
+    beginInsertRows({}, row, row);
+    groups_.insert(groups_.begin() + row, std::move(made));
+    endInsertRows();
 }
 
 int TimelineModel::rowCount(const QModelIndex& parent) const {
@@ -412,7 +488,7 @@ QVariant TimelineModel::data(const QModelIndex& index, int role) const {
     case kindRole:
         return static_cast<int>(it.kind);
     case severityRole:
-        return static_cast<int>(severityOf(it.event));
+        return static_cast<int>(it.severity());
     }
     return {};
 }

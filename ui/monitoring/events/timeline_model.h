@@ -1,8 +1,10 @@
 #pragma once
-// Table model of the events in a History. Similar events that occur together are merged into one row ("28
-// leaders moved 2 → 1, 3"). UI thread.
+// Table model of the events in a History and of the recorded changes. Similar events that occur together are
+// merged into one row ("28 leaders moved 2 → 1, 3"). UI thread.
 
 #include "ui/core/bridge/history.h"
+#include "ui/core/changes/change_list.h"
+#include "ui/core/models/event_text.h"
 
 #include <QAbstractTableModel>
 #include <QSortFilterProxyModel>
@@ -11,14 +13,14 @@
 
 namespace ui {
 
-enum class TimelineKind { faults, nodes, elections, isr, moves, groups, access, settings };
-inline constexpr int timelineKinds = 8;
+enum class TimelineKind { faults, nodes, elections, isr, moves, groups, access, settings, changes };
+inline constexpr int timelineKinds = 9;
 
 TimelineKind kindOf(const api::Event& event);
 /// The label of an event kind, such as "Faults", "Leaders" or "ISR".
 QString displayName(TimelineKind kind);
 
-/// One row: a single event, or several similar ones.
+/// One row: a single event, several similar ones, or a change.
 struct TimelineGroup {
     static constexpr std::size_t max_objects = 50;
     quint64 first = 0; ///< The first event's number in History.
@@ -33,7 +35,9 @@ struct TimelineGroup {
     std::map<int, int> partitionsBySize;       ///< Partition counts by ISR size.
     std::vector<api::PartitionKey> partitions; ///< At most max_objects.
     qint64 records = 0;                        ///< Records lost.
+    std::optional<api::Change> change;         ///< If set, the row has no event.
 
+    EventSeverity severity() const;
     QString message() const;
     /// The link text, such as "orders-3", "28 partitions" or "Broker 2". May be empty.
     QString object() const;
@@ -66,8 +70,11 @@ private:
     void onEventsAppended(int count);
     void add(quint64 number, const api::Event& event);
     TimelineGroup* findSimilarGroup(const api::Event& event);
+    void updateChanges();
+    void insertChange(const api::Change& change);
 
     History& history_;
+    ChangeList& changes_;
     std::deque<TimelineGroup> groups_;
 };
 

@@ -1,9 +1,12 @@
 #include "ui/monitoring/events/timeline_page.h"
 
+#include "api/change_text.h"
 #include "ui/core/bridge/clock.h"
 #include "ui/core/bridge/replay.h"
+#include "ui/core/changes/undo.h"
 #include "ui/core/models/column_id.h"
 #include "ui/core/models/event_text.h"
+#include "ui/core/models/translated.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/cell_delegate.h"
@@ -14,6 +17,7 @@
 #include <QPainter>
 #include <QScrollBar>
 #include <QStackedWidget>
+#include <ranges>
 
 namespace ui {
 
@@ -51,6 +55,11 @@ protected:
 
 /// Navigates to the resource that a row is about.
 void goToObject(ClusterContext& cluster, const TimelineGroup& group) {
+    if (group.change) {
+        if (group.object().isEmpty()) return;
+        return cluster.go(group.change->config_owner ? u"topic"_s : u"group"_s, {group.object()});
+    }
+
     if (!group.partitions.empty()) {
         const api::PartitionKey& key = group.partitions.front();
         const QString topic = QString::fromStdString(key.topic);
@@ -84,6 +93,23 @@ void goToObject(ClusterContext& cluster, const TimelineGroup& group) {
         group.event.body);
 }
 
+QString changeDetails(const api::Change& change) {
+    constexpr std::size_t maxValues = 100;
+
+    QStringList values;
+    for (const api::ChangedValue& value : change.values | std::views::take(maxValues)) {
+        values << u"%1: %2 → %3"_s.arg(qt(value.key), translated(api::old_value_text(change, value)),
+                                       translated(api::new_value_text(value)));
+    }
+    if (change.values.size() > maxValues) values << u"…"_s;
+
+    QStringList paragraphs{translated(api::change_title(change)), values.join(u'\n'),
+                           TimelinePage::tr("Outcome: %1").arg(translated(api::outcome_text(change))),
+                           qt(change.error)};
+    paragraphs.removeAll(QString());
+    return paragraphs.join(u"\n\n"_s);
+}
+
 } // namespace
 
 TimelinePage::TimelinePage(ClusterContext& cluster, QWidget* parent)
@@ -91,6 +117,7 @@ TimelinePage::TimelinePage(ClusterContext& cluster, QWidget* parent)
     buildFilters();
     auto* content = new QWidget(this);
     QVBoxLayout* column = beginColumn(content);
+    column->addWidget(changesProblem_ = new Banner(content));
     buildAxisCard();
     column->addWidget(axisCard_);
 
@@ -119,6 +146,7 @@ TimelinePage::TimelinePage(ClusterContext& cluster, QWidget* parent)
     connect(&model_, &QAbstractItemModel::rowsInserted, this, &TimelinePage::refreshSoon);
     connect(&model_, &QAbstractItemModel::rowsRemoved, this, &TimelinePage::refreshSoon);
     connect(&model_, &QAbstractItemModel::dataChanged, this, &TimelinePage::refreshSoon);
+    connect(&ChangeList::of(cluster_.bridge()), &ChangeList::changed, this, &TimelinePage::refreshSoon);
 
     refresh();
 }
@@ -160,7 +188,11 @@ void TimelinePage::buildInspector() {
     inspector_->body()->addStretch();
 
     showOnCanvas_ = makeButton(tr("Show on canvas"), "showOnCanvas", this, [this] { showOnCanvas(); });
-    inspector_->addActions({showOnCanvas_});
+    undo_ = makeButton(tr("Undo…"), "undoChange", this, [this] {
+        const int row = selectedRow();
+        if (row >= 0 && model_.group(row).change) promptUndo(cluster_, this, model_.group(row).change->id);
+    });
+    inspector_->addActions({showOnCanvas_, undo_});
     connect(inspector_, &Inspector::closed, table_->selectionModel(), &QItemSelectionModel::clear);
 }
 
@@ -213,6 +245,7 @@ void TimelinePage::followNewest() {
 }
 
 void TimelinePage::open(const QStringList& path) {
+    if (path.value(0) == "changes"_L1) return kind_->choose(static_cast<int>(TimelineKind::changes));
     if (path.isEmpty() || model_.rowCount() == 0) return;
 
     emit empty_->triggered(); // Clears the filters.
@@ -242,6 +275,7 @@ void TimelinePage::refreshSoon() {
 
 void TimelinePage::refresh() {
     showSelected();
+    changesProblem_->setProblem(ChangeList::of(cluster_.bridge()).problem());
     axisCard_->setVisible(model_.rowCount() > 0);
 
     std::vector<TimelineMark> marks;
@@ -249,13 +283,14 @@ void TimelinePage::refresh() {
     for (int row = 0; row < filter_.rowCount(); ++row) {
         const int source = filter_.mapToSource(filter_.index(row, firstColumn)).row();
         const TimelineGroup& it = model_.group(source);
-        marks.push_back({it.timeMs, static_cast<int>(it.kind), it.count, source, severityOf(it.event)});
+        marks.push_back({it.timeMs, static_cast<int>(it.kind), it.count, source, it.severity()});
     }
     std::stable_sort(marks.begin(), marks.end(),
                      [](const auto& a, const auto& b) { return a.timeMs < b.timeMs; });
 
     QStringList lanes;
     for (int kind = 0; kind < timelineKinds; ++kind) lanes << displayName(static_cast<TimelineKind>(kind));
+    lanes[static_cast<int>(TimelineKind::changes)] = tr("Changes"); // The full name does not fit.
     axis_->setMarks(std::move(marks), lanes);
     axis_->setWindow(last, qint64{60'000} * range_->number());
 
@@ -280,11 +315,19 @@ void TimelinePage::showSelected() {
     if (row < 0) return;
 
     const TimelineGroup& group = model_.group(row);
-    inspector_->setHeading(displayName(group.kind), format::dateTime(group.timeMs));
-    setOptionalText(message_, group.message());
+    const std::optional<api::Change>& change = group.change;
+    inspector_->setHeading(change ? tr("Change %1").arg(change->id) : displayName(group.kind),
+                           format::dateTime(group.timeMs));
+    setOptionalText(message_, change ? changeDetails(*change) : group.message());
     openObject_->setText(elidedButtonText(*this, group.object(), 32));
     openObject_->setVisible(!group.object().isEmpty());
-    enableUnless(showOnCanvas_, showOnCanvasDisabledReason());
+
+    showOnCanvas_->setVisible(!change);
+    undo_->setVisible(change.has_value());
+    if (!change) return enableUnless(showOnCanvas_, showOnCanvasDisabledReason());
+
+    const QString obstacle = translated(api::undo_obstacle(*change));
+    enableUnless(undo_, obstacle.isEmpty() ? undoDisabledReason(cluster_) : obstacle);
 }
 
 QString TimelinePage::showOnCanvasDisabledReason() const {

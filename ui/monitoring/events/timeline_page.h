@@ -1,6 +1,6 @@
 #pragma once
-// The Events page: cluster events on a time axis and in a filterable list. The selected one leads to its
-// resource, and to the replay. UI thread.
+// The Events page: cluster events and recorded changes on a time axis and in a filterable list. The selected
+// one leads to its resource, and to the replay or its undo. UI thread.
 
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page.h"
@@ -15,6 +15,7 @@ class QStackedWidget;
 
 namespace ui {
 
+class Banner;
 class Card;
 class Choice;
 class DataTable;
@@ -26,7 +27,8 @@ class TimelinePage : public Page {
     Q_OBJECT
 public:
     explicit TimelinePage(ClusterContext& cluster, QWidget* parent = nullptr);
-    /// The path {MILLISECONDS} selects the event nearest to that time.
+    /// The path {MILLISECONDS} selects the event nearest to that time, and {"changes"} lists only the
+    /// changes.
     void open(const QStringList& path) override;
 
 protected:
@@ -61,6 +63,8 @@ private:
     DataTable* table_ = nullptr;
     EmptyState* empty_ = nullptr;
     QPushButton* showOnCanvas_ = nullptr;
+    QPushButton* undo_ = nullptr;
+    Banner* changesProblem_ = nullptr;
     bool following_ = true; ///< The newest row is visible, so the table scrolls to new ones.
     QTimer refreshTimer_;
 };

@@ -3,12 +3,14 @@
 #include "api/commands/session_commands.h"
 #include "platform/posix_disk.h"
 #include "services/monitoring/monitor.h"
+#include "session/admin/changes/change_log.h"
 #include "session/ipc/served_cluster.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/control/remote_access.h"
 #include "session/local/document/template_location.h"
 #include "session/local/security/approval_store.h"
 #include "session/local/security/secrets.h"
+#include "session/local/snapshots/snapshot_store.h"
 
 #include <future>
 #include <mutex>
@@ -23,6 +25,15 @@ std::optional<api::ResponseBody> respond_offline(const std::filesystem::path& fo
         command.is<api::DeleteTemplate>()) {
         const router::TemplateStore store = template_store_of({}, folder);
         if (!store.file.empty() && check_not_attached(folder)) return store.respond(command);
+    }
+
+    if (command.is_one_of(api::SnapshotCommands()) && check_not_attached(folder))
+        return respond_to_snapshot_command(folder, command, ClusterUse::unknown);
+
+    if (command.is<api::DescribeChanges>() && platform::PosixDisk().exists(folder / admin::change_log_name)) {
+        admin::ChangeLog changes;
+        changes.load(folder);
+        return changes.describe();
     }
 
     const auto* logs = command.get_if<api::ReadLogs>();

@@ -6,11 +6,10 @@
 
 namespace local {
 
-IpcService::IpcService(ClusterContext& cluster, HistoryService& history)
+IpcService::IpcService(ClusterContext& cluster, HistoryService& history,
+                       router::CommandRouter::Handler submit)
     : cluster_(cluster), history_(history),
-      server_(cluster.control,
-              {cluster.feed, std::bind_front(&router::CommandRouter::dispatch, &cluster.commands),
-               [this] { return rows_and_events(); }}) {}
+      server_(cluster.control, {cluster.feed, std::move(submit), [this] { return rows_and_events(); }}) {}
 
 void IpcService::register_commands(router::CommandRouter& router) {
     router.add_immediate<api::Ping>({}, [](const api::Ping&) { return base::Result<>(); });

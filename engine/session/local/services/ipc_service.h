@@ -12,7 +12,8 @@ namespace local {
 
 class IpcService final : public ClusterService {
 public:
-    IpcService(ClusterContext& cluster, HistoryService& history);
+    /// `submit` runs the commands of other processes.
+    IpcService(ClusterContext& cluster, HistoryService& history, router::CommandRouter::Handler submit);
 
     void register_commands(router::CommandRouter& router) override;
     void on_opened() override;

@@ -4,6 +4,7 @@
 #include "io/crypto/keyring.h"
 #include "kafka/controller/quorum_state.h"
 #include "platform/posix_disk.h"
+#include "session/admin/changes/change_log.h"
 #include "session/local/faults/loss_list.h"
 #include "session/local/history/event_history.h"
 #include "session/local/security/account_file.h"
@@ -42,6 +43,7 @@ std::vector<VersionedFile> versioned_files_of(const fs::path& folder) {
         {folder / node_list_name, document_version, "document.version"},
         {folder / loss_list_name, loss_list_version},
         {folder / event_history_name, event_history_version},
+        {folder / admin::change_log_name, admin::change_log_version},
         {folder / keyring_file, crypto::keyring_version},
         {folder / account_store_file, account_store_version},
         {folder / own_account_folder / account_store_file, account_store_version}};
