@@ -165,6 +165,7 @@ base::Result<TemporaryCluster> read_plan(const Invocation& call,
     TemporaryCluster plan;
     plan.serve_options = std::move(*parsed);
     plan.resources = std::move(declared->resources);
+    if (restored) plan.master_key = call.value("--master-key").value_or("");
 
     if (call.has("--aws") || call.has("--aws-identity") || local::declares_iam(plan.resources)) {
         auto account = read_account_options(call);
@@ -369,6 +370,8 @@ TemporaryCluster plan_from_snapshot(const Invocation& call, const fs::path& fold
 void run(const Invocation& call) {
     if (call.has("--snapshot") && (call.has("--preset") || call.has("--file")))
         throw UsageError("run takes --snapshot instead of --preset and --file.");
+    if (call.has("--master-key") && !call.has("--snapshot"))
+        throw UsageError("--master-key requires --snapshot.");
     auto plan = unwrap<UsageError>(read_plan(call));
     // Block signals before creating anything that would need cleanup.
     platform::Signals handled{platform::sigchld};
@@ -398,6 +401,7 @@ Commands run_commands() {
               {"--file", "FILE",
                "Create the layout, topics, seeds, users, ACLs and quotas of a cluster file"},
               {"--snapshot", "FILE", "Start with the layout and the data of an exported snapshot"},
+              {"--master-key", "FILE", "The master key of an encrypted snapshot"},
               {"--aws", "",
                "Start an AWS endpoint that enforces IAM, and open the IAM listener. "
                "A cluster file with an iam section implies it"},

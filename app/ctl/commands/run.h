@@ -21,6 +21,7 @@ struct TemporaryCluster {
     api::ClusterResources resources; ///< Those of --file.
     std::vector<api::NewTopic> topics;
     std::optional<ClusterAccountOptions> aws;
+    std::filesystem::path master_key{};
     std::string unreported_client{}; ///< As in local::EmbeddedOptions.
 };
 

@@ -120,6 +120,7 @@ int run_temporary_cluster(const TemporaryCluster& plan, int socket) {
 
         local::EmbeddedOptions options;
         options.data_dir = plan.folder;
+        options.master_key = plan.master_key;
         options.unreported_client = plan.unreported_client;
         options.default_port = local::DefaultPortPolicy::never;
         // The folder of a snapshot has a layout, which the options have amended.

@@ -355,6 +355,7 @@ void Lifecycle::finish_stop() {
     planner_.release_addresses();
     if (const auto replace_data = std::exchange(replace_data_, {}); replace_data && retrying_) {
         replace_data();
+        document_.skip_once();
         data_dir_lock_ = {};
         stop_step_.reset();
         planner_.reset(false);

@@ -81,6 +81,20 @@ private slots:
 
         QCOMPARE(rig.compacted(), "1:1 2:1");
     }
+    void tombstones_age_from_the_restore_of_a_snapshot() {
+        KeyedLog rig;
+        rig.write({batch_with({{"a", {}}})});
+        QCOMPARE(rig.compacted(), "0:1h 1:1");
+
+        rig.clock.set_wall(rig.clock.wall_ms() + 30 * day);
+        rig.write({});
+        CompactionPlan plan = rig.plan().value();
+        plan.config.restored_ms = rig.clock.wall_ms();
+        QVERIFY(rig.log->swap_in(rig.clean(plan)));
+        QCOMPARE(rig.layout(), "0:1h 1:1 2:1");
+
+        QCOMPARE(rig.compacted(), "1:1 2:1");
+    }
     void a_rewritten_batch_keeps_its_timestamps_and_their_type() {
         KeyedLog rig;
         rig.write({batch_with({{"a", "v", 10}, {"a", "v", 20}}),

@@ -14,7 +14,7 @@ import confluent_kafka
 import lz4.frame
 
 from harness import transactions
-from harness.server import ROOT, Folder, Server, ripariumctl
+from harness.server import CTL, ROOT, Folder, Server, ripariumctl
 from harness.waiting import until, until_equal
 
 SAVED = ROOT / 'tests/data/snapshots/1.riparium-snapshot'
@@ -154,6 +154,33 @@ class Snapshots(unittest.TestCase):
             self.assertNotIn('were lost', server.ctl('status'))
             self.assertNotIn('records_lost', server.ctl('cluster', 'events'))
 
+    def test_a_restore_does_not_apply_the_cluster_file_again(self):
+        document = self.folder / 'shop.yaml'
+        document.write_text('name: shop\npreset: single\ntopics:\n  - name: declared\n    partitions: 1\n')
+        with Server(document, '--data-dir', self.data) as server:
+            server.ctl('topic', 'delete', 'declared', '--yes')
+            self.snapshot('create', 'without')
+            self.snapshot('restore', 'without', '--yes')
+            self.assertNotIn('declared', server.ctl('topic', 'list'))
+
+    def test_a_swap_of_segments_that_was_not_committed_is_discarded(self):
+        self.export_orders().stop()
+        partition = self.data / 'broker-1/orders-0'
+        (partition / f'{0:020}.index.swap').write_bytes(b'of the new segment')
+        (partition / f'{0:020}.log.cleaned').write_bytes(b'the new segment')
+        self.snapshot('create', 'swapping')
+        self.snapshot('restore', 'swapping', '--yes')
+
+        with Server('--data-dir', self.data):
+            self.assertNotIn(b'of the new segment', [file.read_bytes() for file in partition.iterdir()])
+
+    def test_a_file_is_not_opened_in_a_folder_with_other_files(self):
+        notes = self.data / 'broker-1/notes.txt'
+        notes.parent.mkdir(parents=True)
+        notes.write_text('mine')
+        self.assertIn('empty folder', ripariumctl('serve', '--snapshot', SAVED, '--data-dir', self.data, code=1))
+        self.assertEqual(sorted(self.data.rglob('*')), [notes.parent, notes])
+
     def test_truncation_compaction_and_retention_never_alter_a_snapshot(self):
         server = self.serve('ha')
         server.ctl('topic', 'create', 'orders:1', '--config', 'cleanup.policy=compact,delete')
@@ -216,8 +243,13 @@ class Snapshots(unittest.TestCase):
             self.assertEqual(copy.ctl('consume', 'orders'), 'first-order\nsecond-order\n')
         self.assertFalse(pathlib.Path(copy.ready['data_dir']).exists())
 
-        server.ctl('config', 'set', 'broker', '1', 'listener.name.ssl.ssl.key.password=hunter2')
-        server.ctl('config', 'unset', 'broker', '1', 'listener.name.ssl.ssl.key.password')
+        server.ctl('topic', 'create', 'user.password-reset:1', '--config', 'retention.ms=-1')
+        server.ctl('config', 'set', 'broker', '1', 'log.cleaner.threads=2')
+        self.snapshot('create', 'harmless')
+        self.snapshot('export', 'harmless', self.file, '--yes')
+
+        server.ctl('config', 'set', 'broker', '1', 'my.plugin.token=hunter2')
+        server.ctl('config', 'unset', 'broker', '1', 'my.plugin.token')
         self.snapshot('create', 'secret')
         self.assertIn('passwords', self.snapshot('export', 'secret', self.file, '--yes', code=1))
         self.snapshot('export', 'secret', self.file, '--yes', '--with-secrets')
@@ -231,8 +263,8 @@ class Snapshots(unittest.TestCase):
         server.ctl('produce', 'orders', stdin='later\n')
         self.snapshot('restore', 'good', '--yes')
         self.assertEqual(server.ctl('consume', 'orders'), 'first-order\nsecond-order\n')
-        with Server('--snapshot', self.file, '--master-key', key) as copy:
-            self.assertEqual(copy.ctl('consume', 'orders'), 'first-order\nsecond-order\n')
+        copied = ripariumctl('run', '--snapshot', self.file, '--master-key', key, '--', CTL, 'consume', 'orders')
+        self.assertEqual(copied, 'first-order\nsecond-order\n')
 
     def test_what_a_snapshot_would_leave_behind_is_refused(self):
         self.export_orders().stop()

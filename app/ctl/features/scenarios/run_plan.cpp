@@ -266,6 +266,7 @@ std::vector<Option> scenario_run_options() {
         line_output_option};
 
     for (const Commands run = run_commands(); Option option : run[0].options) {
+        if (option.name == "--snapshot" || option.name == "--master-key") continue;
         if (option.name == "--timings") option.summary = "Use short timeouts, or Apache Kafka's (default)";
         options.push_back(option);
     }

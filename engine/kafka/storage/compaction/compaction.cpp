@@ -243,6 +243,8 @@ bool Compaction::retain(const records::BatchHeader& header, const records::RawRe
 }
 
 bool Compaction::past_delete_horizon(const records::BatchHeader& header) const {
+    const LogConfig& config = plan_.config;
+    if (config.restored_ms != 0 && now_ - config.restored_ms < config.delete_retention_ms) return false;
     return header.delete_horizon() && header.base_timestamp <= now_ && !plan_.isr_incomplete;
 }
 

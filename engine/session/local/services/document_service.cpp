@@ -224,6 +224,8 @@ void DocumentService::register_commands(router::CommandRouter& router) {
 }
 
 base::Result<> DocumentService::prepare() {
+    if (std::exchange(is_skipped_, false)) return {};
+
     resources_ = cluster_.options.resources ? *cluster_.options.resources : api::ClusterResources();
     const std::filesystem::path& path = cluster_.options.document;
     if (path.empty() || !cluster_.posix_disk.exists(path)) return {};

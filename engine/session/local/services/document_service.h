@@ -21,11 +21,14 @@ public:
     std::vector<api::Quota> quotas() const { return resources_.quotas.value_or(std::vector<api::Quota>()); }
     /// Calls `done` once, at once if nothing is declared. REQUIRES: the admin service is connected.
     void apply(std::function<void(const base::Result<>&)> done);
+    /// The start in progress applies nothing, so that a restored snapshot stays as it was taken.
+    void skip_once() { is_skipped_ = true; }
 
 private:
     ClusterContext& cluster_;
     api::ClusterResources resources_; ///< Held from prepare() to apply().
     bool is_restart_ = false;         ///< The data folder held a cluster before this start.
+    bool is_skipped_ = false;
 };
 
 } // namespace local

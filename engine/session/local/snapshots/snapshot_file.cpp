@@ -4,11 +4,14 @@
 #include "base/clock.h"
 #include "base/stored_format.h"
 #include "base/topics/service_topics.h"
+#include "kafka/metadata/image_delta.h"
+#include "kafka/metadata/records.h"
+#include "kafka/records/reader.h"
 #include "platform/files.h"
 #include "platform/posix_disk.h"
 #include "platform/posix_io.h"
 #include "services/components/jars/archives.h"
-#include "session/local/cluster_deletion.h"
+#include "session/admin/changes/change_values.h"
 #include "session/local/data_dir.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/security/at_rest.h"
@@ -28,8 +31,24 @@ namespace {
 
 using ArchivedFiles = std::vector<std::pair<std::string, fs::path>>;
 
-/// The metadata log also has the settings that were deleted since, so its bytes are searched. Those of an
-/// encrypted cluster reveal nothing, here or in the file.
+/// Returns what can hold passwords because of this record, or null.
+const char* secret_holder_of(const metadata::MetadataRecord& record) {
+    if (const auto* topic = std::get_if<metadata::TopicRecord>(&record)) {
+        const base::ServiceTopic* service = base::find_service_topic(topic->name);
+        return service && service->is_confidential ? "the topics of its connectors and SQL statements"
+                                                   : nullptr;
+    }
+
+    const auto* config = std::get_if<metadata::ConfigRecord>(&record);
+    if (!config || !config->value) return nullptr;
+    const bool is_of_broker =
+        config->resource_type == std::to_underlying(metadata::ConfigResourceType::broker);
+    const api::ConfigResource owner{is_of_broker ? api::ConfigResource::broker : api::ConfigResource::topic};
+    return admin::is_secret_config(owner, config->name, *config->value) ? "its settings" : nullptr;
+}
+
+/// The metadata log also has the settings that were deleted since, so every record is read. The files of an
+/// encrypted cluster have no readable batch, and so reveal nothing.
 base::Result<> check_no_passwords(const NodeList& list, const ArchivedFiles& files) {
     const auto refusal = [](std::string_view what) {
         return base::Error(
@@ -38,7 +57,7 @@ base::Result<> check_no_passwords(const NodeList& list, const ArchivedFiles& fil
                         "it anyway, include the secrets (--with-secrets).",
                         what));
     };
-    if (has_secret(*list.layout)) return refusal("its broker settings");
+    if (has_secret(*list.layout)) return refusal("its settings");
 
     platform::PosixDisk disk;
     for (const auto& [path, source] : files) {
@@ -46,15 +65,33 @@ base::Result<> check_no_passwords(const NodeList& list, const ArchivedFiles& fil
 
         const auto bytes = platform::read_file(disk, source, 1U << 30U);
         if (!bytes) return bytes.error();
-        const auto has = [log = base::as_text(*bytes)](std::string_view text) { return log.contains(text); };
 
-        if (std::ranges::any_of(std::array{".password", ".jaas.config", ".keystore.key", ".secret"}, has))
-            return refusal("its broker settings");
-        if (std::ranges::any_of(std::array{base::connect_prefix, base::msk_connect_prefix, base::sql_prefix},
-                                has))
-            return refusal("the topics of its connectors and SQL statements");
+        records::BatchWalker batches(*bytes);
+        records::RecordView record;
+        while (const auto batch = batches.next()) {
+            if (batch->header.control()) continue;
+            auto reader = records::BatchReader::open(base::Buffer::copy_of(batch->bytes));
+            while (reader && reader->next(record)) {
+                const auto decoded = metadata::decode_record(record.value.value_or(base::Bytes()));
+                if (const char* holder = decoded ? secret_holder_of(decoded->record) : nullptr)
+                    return refusal(holder);
+            }
+        }
     }
     return {};
+}
+
+/// An import that was killed may have left the lock and its staging folder.
+base::Result<> check_unused_folder(const fs::path& folder) {
+    const auto is_used = [](const platform::DirectoryEntry& entry) {
+        return entry.name != ".lock" && entry.name != snapshots_folder && entry.name != "lost+found";
+    };
+    const auto entries = platform::PosixDisk().list(folder);
+    if (!entries || std::ranges::none_of(*entries, is_used)) return {};
+
+    return base::Error(base::ErrorCategory::invalid_argument,
+                       fmt::format("{} has files. A snapshot opens as a new cluster: choose an empty folder.",
+                                   folder.string()));
 }
 
 void add_archived_files(const fs::path& root, const fs::path& folder, ArchivedFiles& files) {
@@ -258,20 +295,14 @@ base::Result<> import_snapshot(const fs::path& file, const fs::path& data_dir) {
     platform::PosixDisk disk;
     if (const auto readable = disk.open(file, platform::OpenMode::read); !readable) return readable.error();
     if (auto safe = check_safe_to_write(data_dir); !safe) return safe;
+    if (auto unused = check_unused_folder(data_dir); !unused) return unused;
 
     const bool is_new = !disk.exists(data_dir);
     DataDir folder(disk, data_dir);
     if (auto made = folder.prepare(); !made) return made;
     const auto lock = folder.lock();
     if (!lock) return lock.error();
-
-    if (holds_cluster(data_dir) || disk.exists(data_dir / "security")) {
-        return base::Error(
-            base::ErrorCategory::invalid_argument,
-            fmt::format("{} holds a cluster. A snapshot file opens as a new one: choose an empty "
-                        "folder.",
-                        data_dir.string()));
-    }
+    if (auto unused = check_unused_folder(data_dir); !unused) return unused; // Another import was first.
 
     const SnapshotStore store(data_dir);
     const auto staging = store.begin_staging();

@@ -75,7 +75,7 @@ void SnapshotService::restore_running(api::RequestId request_id, const std::stri
     });
 }
 
-/// If the restore fails, the cluster starts again as it was.
+/// If the restore fails before it is decided, the cluster starts again as it was.
 void SnapshotService::restart_with(api::RequestId request_id, const std::string& name) {
     if (const auto running = cluster_.when_running()(); !running)
         return cluster_.responder.respond(request_id, running);

@@ -50,12 +50,12 @@ struct TreeSize {
     std::int64_t files = 0, bytes = 0;
 };
 
-/// Recovery would delete it.
+/// Recovery would delete it. A `.cleaned` file is needed: it shows that a swap of segments was not committed.
 bool is_leftover(const fs::directory_entry& entry) {
     if (entry.is_directory()) return entry.path().native().ends_with("-delete");
 
     const std::string& name = entry.path().native();
-    return std::ranges::any_of(std::array{"/.lock", ".tmp", ".cleaned", ".deleted"},
+    return std::ranges::any_of(std::array{"/.lock", ".tmp", ".deleted"},
                                [&](const char* ending) { return name.ends_with(ending); });
 }
 
@@ -325,10 +325,16 @@ base::Result<api::Snapshot> SnapshotStore::restore(const std::string& name) cons
 
 base::Result<> SnapshotStore::install_staged() const {
     platform::PosixDisk disk;
+    if (disk.exists(folder_ / outgoing_name))
+        if (auto removed = platform::remove_tree(disk, folder_ / outgoing_name); !removed) return removed;
     if (auto made = disk.make_folder(folder_ / outgoing_name); !made) return made;
     if (auto synced = disk.sync_all(folder_); !synced) return synced;
     if (auto decided = disk.rename(folder_ / staging_name, folder_ / incoming_name); !decided) return decided;
-    return finish_install();
+
+    const auto installed = finish_install();
+    if (installed) return installed;
+    return base::Error(installed.error(),
+                       "The cluster's next start completes the restore. " + installed.error().detail);
 }
 
 base::Result<> SnapshotStore::finish_install() const {
@@ -361,7 +367,8 @@ base::Result<> SnapshotStore::finish_install() const {
             return moved;
         if (auto removed = disk.remove(installing); !removed) return removed;
     }
-    return disk.exists(outgoing) ? platform::remove_tree(disk, outgoing) : base::Result<>();
+    if (disk.exists(outgoing)) (void)platform::remove_tree(disk, outgoing); // The next lock tries again.
+    return {};
 }
 
 api::ResponseBody respond_to_snapshot_command(const fs::path& data_dir, const api::Command& command,
