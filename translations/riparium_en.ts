@@ -544,6 +544,41 @@
             <numerusform>%1 records behind.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The group skips %1 records.</source>
+        <translation>
+            <numerusform>The group skips %1 record.</numerusform>
+            <numerusform>The group skips %1 records.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The group reads %1 records again.</source>
+        <translation>
+            <numerusform>The group reads %1 record again.</numerusform>
+            <numerusform>The group reads %1 records again.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partitions get their first commit, which cannot be undone.</source>
+        <translation>
+            <numerusform>%n partition gets its first commit, which cannot be undone.</numerusform>
+            <numerusform>%n partitions get their first commit, which cannot be undone.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Retention then deletes up to %1 records, which no undo brings back.</source>
+        <translation>
+            <numerusform>Retention then deletes up to %1 record, which no undo brings back.</numerusform>
+            <numerusform>Retention then deletes up to %1 records, which no undo brings back.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partitions had no commit, and keep their new ones.</source>
+        <translation>
+            <numerusform>%n partition had no commit, and keeps its new one.</numerusform>
+            <numerusform>%n partitions had no commit, and keep their new ones.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::AclsPage</name>

@@ -8742,6 +8742,356 @@ Khi có thành viên vào hoặc rời đi, group sẽ **cân bằng lại** (re
         <source>Its time to catch up is not known yet.</source>
         <translation>Chưa biết bao lâu nữa nó sẽ theo kịp.</translation>
     </message>
+    <message>
+        <source>Change configs</source>
+        <translation>Đổi cấu hình</translation>
+    </message>
+    <message>
+        <source>Change quotas</source>
+        <translation>Đổi quota</translation>
+    </message>
+    <message>
+        <source>Reset offsets</source>
+        <translation>Đặt lại offset</translation>
+    </message>
+    <message>
+        <source>Delete groups</source>
+        <translation>Xóa group</translation>
+    </message>
+    <message>
+        <source>Delete committed offsets</source>
+        <translation>Xóa offset đã commit</translation>
+    </message>
+    <message>
+        <source>Create topics</source>
+        <translation>Tạo topic</translation>
+    </message>
+    <message>
+        <source>Delete topics</source>
+        <translation>Xóa topic</translation>
+    </message>
+    <message>
+        <source>Delete records</source>
+        <translation>Xóa bản ghi</translation>
+    </message>
+    <message>
+        <source>Produce records</source>
+        <translation>Ghi bản ghi</translation>
+    </message>
+    <message>
+        <source>Consume and commit offsets</source>
+        <translation>Đọc và commit offset</translation>
+    </message>
+    <message>
+        <source>Copy topics into the cluster</source>
+        <translation>Sao chép topic vào cluster</translation>
+    </message>
+    <message>
+        <source>Run log cleanup</source>
+        <translation>Chạy dọn dẹp log</translation>
+    </message>
+    <message>
+        <source>Abort transaction</source>
+        <translation>Hủy giao dịch</translation>
+    </message>
+    <message>
+        <source>Apply resources</source>
+        <translation>Áp dụng tài nguyên</translation>
+    </message>
+    <message>
+        <source>Start load generator</source>
+        <translation>Khởi động bộ tạo tải</translation>
+    </message>
+    <message>
+        <source>Register schema</source>
+        <translation>Đăng ký schema</translation>
+    </message>
+    <message>
+        <source>Delete schema</source>
+        <translation>Xóa schema</translation>
+    </message>
+    <message>
+        <source>Set schema compatibility</source>
+        <translation>Đặt mức tương thích của schema</translation>
+    </message>
+    <message>
+        <source>Set registry mode</source>
+        <translation>Đặt chế độ của registry</translation>
+    </message>
+    <message>
+        <source>Configure connector</source>
+        <translation>Cấu hình connector</translation>
+    </message>
+    <message>
+        <source>Change connector state</source>
+        <translation>Đổi trạng thái connector</translation>
+    </message>
+    <message>
+        <source>Delete connector</source>
+        <translation>Xóa connector</translation>
+    </message>
+    <message>
+        <source>Change connector offsets</source>
+        <translation>Đổi offset của connector</translation>
+    </message>
+    <message>
+        <source>Run SQL statement</source>
+        <translation>Chạy câu lệnh SQL</translation>
+    </message>
+    <message>
+        <source>Add ACLs</source>
+        <translation>Thêm ACL</translation>
+    </message>
+    <message>
+        <source>Remove ACLs</source>
+        <translation>Gỡ ACL</translation>
+    </message>
+    <message>
+        <source>Set password</source>
+        <translation>Đặt mật khẩu</translation>
+    </message>
+    <message>
+        <source>Delete user</source>
+        <translation>Xóa người dùng</translation>
+    </message>
+    <message>
+        <source>Run reassignment plan</source>
+        <translation>Chạy kế hoạch gán lại partition</translation>
+    </message>
+    <message>
+        <source>Pause plan</source>
+        <translation>Tạm dừng kế hoạch</translation>
+    </message>
+    <message>
+        <source>Resume plan</source>
+        <translation>Tiếp tục kế hoạch</translation>
+    </message>
+    <message>
+        <source>Cancel plan</source>
+        <translation>Hủy kế hoạch</translation>
+    </message>
+    <message>
+        <source>Cancel reassignments</source>
+        <translation>Hủy việc gán lại partition</translation>
+    </message>
+    <message>
+        <source>Elect leaders</source>
+        <translation>Bầu leader</translation>
+    </message>
+    <message>
+        <source>Add broker</source>
+        <translation>Thêm broker</translation>
+    </message>
+    <message>
+        <source>Remove broker</source>
+        <translation>Gỡ broker</translation>
+    </message>
+    <message>
+        <source>Kill node</source>
+        <translation>Giết node</translation>
+    </message>
+    <message>
+        <source>Stop node</source>
+        <translation>Dừng node</translation>
+    </message>
+    <message>
+        <source>Start node</source>
+        <translation>Khởi động node</translation>
+    </message>
+    <message>
+        <source>Freeze node</source>
+        <translation>Đóng băng node</translation>
+    </message>
+    <message>
+        <source>Thaw node</source>
+        <translation>Rã đông node</translation>
+    </message>
+    <message>
+        <source>Cut off AZ</source>
+        <translation>Cắt rời AZ</translation>
+    </message>
+    <message>
+        <source>Heal AZ</source>
+        <translation>Nối lại AZ</translation>
+    </message>
+    <message>
+        <source>Add fault rule</source>
+        <translation>Thêm quy tắc sự cố</translation>
+    </message>
+    <message>
+        <source>Undo fault</source>
+        <translation>Hoàn tác sự cố</translation>
+    </message>
+    <message>
+        <source>Undo all faults</source>
+        <translation>Hoàn tác mọi sự cố</translation>
+    </message>
+    <message>
+        <source>Start rolling restart</source>
+        <translation>Bắt đầu khởi động lại luân phiên</translation>
+    </message>
+    <message>
+        <source>Cancel rolling restart</source>
+        <translation>Hủy khởi động lại luân phiên</translation>
+    </message>
+    <message>
+        <source>Create snapshot</source>
+        <translation>Tạo snapshot</translation>
+    </message>
+    <message>
+        <source>Restore snapshot</source>
+        <translation>Khôi phục snapshot</translation>
+    </message>
+    <message>
+        <source>Delete snapshot</source>
+        <translation>Xóa snapshot</translation>
+    </message>
+    <message>
+        <source>%1, and %2 more</source>
+        <translation>%1, và %2 mục khác</translation>
+    </message>
+    <message>
+        <source>It is unknown which groups have not read them.</source>
+        <translation>Không rõ group nào chưa đọc chúng.</translation>
+    </message>
+    <message>
+        <source>Groups that have not read them: %1.</source>
+        <translation>Các group chưa đọc chúng: %1.</translation>
+    </message>
+    <message>
+        <source>Some groups could not be checked.</source>
+        <translation>Không kiểm tra được một số group.</translation>
+    </message>
+    <message>
+        <source>Undo change %1</source>
+        <translation>Hoàn tác thay đổi %1</translation>
+    </message>
+    <message>
+        <source>undone by %1</source>
+        <translation>đã hoàn tác bởi %1</translation>
+    </message>
+    <message>
+        <source>started</source>
+        <translation>đã bắt đầu</translation>
+    </message>
+    <message>
+        <source>succeeded</source>
+        <translation>thành công</translation>
+    </message>
+    <message>
+        <source>partly done</source>
+        <translation>xong một phần</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>thất bại</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>không rõ</translation>
+    </message>
+    <message>
+        <source>(unknown)</source>
+        <translation>(không rõ)</translation>
+    </message>
+    <message>
+        <source>(not set)</source>
+        <translation>(chưa đặt)</translation>
+    </message>
+    <message>
+        <source>Change %1 has undone it already.</source>
+        <translation>Thay đổi %1 đã hoàn tác nó rồi.</translation>
+    </message>
+    <message>
+        <source>It has changed nothing.</source>
+        <translation>Nó không thay đổi gì cả.</translation>
+    </message>
+    <message>
+        <source>Only configs, ACLs, quotas, offset resets and plans can be undone.</source>
+        <translation>Chỉ có thể hoàn tác cấu hình, ACL, quota, việc đặt lại offset và kế hoạch.</translation>
+    </message>
+    <message>
+        <source>It has a secret, whose value was not recorded.</source>
+        <translation>Nó chứa một bí mật, và giá trị đó không được ghi lại.</translation>
+    </message>
+    <message>
+        <source>Its old values could not be read.</source>
+        <translation>Không đọc được các giá trị cũ của nó.</translation>
+    </message>
+    <message>
+        <source>The group had no committed offsets there.</source>
+        <translation>Group chưa có offset đã commit ở đó.</translation>
+    </message>
+    <message>
+        <source>Some affected records could not be counted.</source>
+        <translation>Không đếm được một số bản ghi bị ảnh hưởng.</translation>
+    </message>
+    <message>
+        <source>This cannot be undone, because secrets are not recorded.</source>
+        <translation>Không thể hoàn tác, vì bí mật không được ghi lại.</translation>
+    </message>
+    <message>
+        <source>This restarts the nodes one at a time.</source>
+        <translation>Thao tác này khởi động lại lần lượt từng node.</translation>
+    </message>
+    <message>
+        <source>All remote segments of the topic are deleted.</source>
+        <translation>Mọi segment từ xa của topic sẽ bị xóa.</translation>
+    </message>
+    <message>
+        <source>Without cleanup.policy=compact, retention can delete schemas.</source>
+        <translation>Nếu không có cleanup.policy=compact, thời hạn giữ có thể xóa schema.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The group skips %1 records.</source>
+        <translation>
+            <numerusform>Group bỏ qua %1 bản ghi.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The group reads %1 records again.</source>
+        <translation>
+            <numerusform>Group đọc lại %1 bản ghi.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partitions get their first commit, which cannot be undone.</source>
+        <translation>
+            <numerusform>%n partition được commit lần đầu, và việc này không thể hoàn tác.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Retention then deletes up to %1 records, which no undo brings back.</source>
+        <translation>
+            <numerusform>Thời hạn giữ khi đó sẽ xóa tối đa %1 bản ghi, và hoàn tác không lấy lại được chúng.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partitions had no commit, and keep their new ones.</source>
+        <translation>
+            <numerusform>%n partition trước đó chưa có commit, nên giữ commit mới.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The layout, records, groups, schemas, users, ACLs and settings go back, and a running cluster restarts. The present state is saved as a snapshot first.</source>
+        <translation>Bố cục, bản ghi, nhóm, schema, người dùng, ACL và cài đặt sẽ quay về như trước, và cụm đang chạy sẽ khởi động lại. Trạng thái hiện tại được lưu thành một bản chụp trước đó.</translation>
+    </message>
+    <message>
+        <source>These clients are connected: %1. Restart them afterwards, because their positions will be ahead of the logs.</source>
+        <translation>Các client này đang kết nối: %1. Hãy khởi động lại chúng sau đó, vì vị trí của chúng sẽ vượt quá cuối log.</translation>
+    </message>
+    <message>
+        <source>The databases, files and buckets of connectors do not go back. Connectors continue at their earlier offsets, and can repeat or miss records.</source>
+        <translation>Cơ sở dữ liệu, tệp và bucket của connector không quay lại. Connector tiếp tục từ offset trước kia, nên có thể lặp hoặc bỏ sót bản ghi.</translation>
+    </message>
+    <message>
+        <source>The AWS account, with its functions, queues and buckets, does not go back.</source>
+        <translation>Tài khoản AWS, cùng các hàm, hàng đợi và bucket của nó, không quay lại.</translation>
+    </message>
+    <message>
+        <source>No group with committed offsets has yet to read them.</source>
+        <translation>Không group nào có offset đã commit mà còn chưa đọc chúng.</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>
@@ -11316,6 +11666,49 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
+    <name>ui::ChangeUndo</name>
+    <message>
+        <source>Key</source>
+        <translation>Khóa</translation>
+    </message>
+    <message>
+        <source>Current value</source>
+        <translation>Giá trị hiện tại</translation>
+    </message>
+    <message>
+        <source>After the undo</source>
+        <translation>Sau khi hoàn tác</translation>
+    </message>
+    <message>
+        <source>Values to restore</source>
+        <translation>Các giá trị sẽ khôi phục</translation>
+    </message>
+    <message>
+        <source>%1, at %2</source>
+        <translation>%1, lúc %2</translation>
+    </message>
+    <message>
+        <source>Undo change %1?</source>
+        <translation>Hoàn tác thay đổi %1?</translation>
+    </message>
+    <message>
+        <source>Undo the change</source>
+        <translation>Hoàn tác thay đổi</translation>
+    </message>
+    <message>
+        <source>Cannot undo the change</source>
+        <translation>Không thể hoàn tác thay đổi</translation>
+    </message>
+    <message>
+        <source>It was not recorded.</source>
+        <translation>Thay đổi này không được ghi lại.</translation>
+    </message>
+    <message>
+        <source>Counting the affected records…</source>
+        <translation>Đang đếm các bản ghi bị ảnh hưởng…</translation>
+    </message>
+</context>
+<context>
     <name>ui::ChartContent</name>
     <message>
         <source>Sum of each AZ</source>
@@ -11590,10 +11983,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Nhân bản %1 về máy</translation>
     </message>
     <message>
-        <source>A new local cluster gets the same AZs, topics, configuration and ACLs, so that you can rehearse a failure on it. The original is only read.</source>
-        <translation>Một cluster cục bộ mới sẽ có cùng AZ, topic, cấu hình và ACL để bạn diễn tập sự cố. Cluster gốc chỉ được đọc.</translation>
-    </message>
-    <message>
         <source>What is adapted</source>
         <translation>Những gì được điều chỉnh</translation>
     </message>
@@ -11686,10 +12075,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Đang khởi động cluster cục bộ…</translation>
     </message>
     <message>
-        <source>Creating the topics, ACLs and quotas…</source>
-        <translation>Đang tạo topic, ACL và quota…</translation>
-    </message>
-    <message>
         <source>Retrying: %1</source>
         <translation>Đang thử lại: %1</translation>
     </message>
@@ -11702,16 +12087,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Đóng</translation>
     </message>
     <message>
-        <source>The clone is ready, but copying gave warnings.</source>
-        <translation>Bản sao đã sẵn sàng, nhưng có cảnh báo khi sao chép.</translation>
-    </message>
-    <message>
         <source>Cancelled. The local cluster exists, but is incomplete.</source>
         <translation>Đã hủy. Cluster cục bộ đã được tạo nhưng chưa đầy đủ.</translation>
-    </message>
-    <message>
-        <source>Copy the newest records of each topic</source>
-        <translation>Sao chép các bản ghi mới nhất của mỗi topic</translation>
     </message>
     <message>
         <source>Master key</source>
@@ -11724,6 +12101,22 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Enter the full path of a key file in an existing folder.</source>
         <translation>Nhập đường dẫn đầy đủ của một tệp khóa trong một thư mục đã có.</translation>
+    </message>
+    <message>
+        <source>A new local cluster gets the same brokers, topics, replica placement, configuration and ACLs, so that you can rehearse a failure on it. The original is only read.</source>
+        <translation>Một cluster cục bộ mới sẽ có cùng broker, topic, cách bố trí replica, cấu hình và ACL để bạn diễn tập sự cố. Cluster gốc chỉ được đọc.</translation>
+    </message>
+    <message>
+        <source>Copy the newest records of each topic, and the lag of each group</source>
+        <translation>Sao chép các bản ghi mới nhất của mỗi topic và độ trễ của mỗi group</translation>
+    </message>
+    <message>
+        <source>Creating the topics, ACLs and quotas, and placing the replicas…</source>
+        <translation>Đang tạo topic, ACL, quota và bố trí các replica…</translation>
+    </message>
+    <message>
+        <source>The clone is ready, but there are warnings at the top of the list.</source>
+        <translation>Bản sao đã sẵn sàng, nhưng có cảnh báo ở đầu danh sách.</translation>
     </message>
 </context>
 <context>
@@ -12170,6 +12563,18 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Brokers, topics with their configuration, users, ACLs, quotas, schemas and connectors are compared. Records and passwords are not.</source>
         <translation>So sánh broker, topic cùng cấu hình, người dùng, ACL, quota, schema và connector. Không so sánh bản ghi và mật khẩu.</translation>
+    </message>
+    <message>
+        <source>Placement</source>
+        <translation>Bố trí</translation>
+    </message>
+    <message>
+        <source>Also compare the AZ of each broker, and the replicas of each partition</source>
+        <translation>So sánh cả AZ của từng broker và các replica của từng partition</translation>
+    </message>
+    <message>
+        <source>These brokers count as the same (left = right): %1.</source>
+        <translation>Các broker này được coi là một (trái = phải): %1.</translation>
     </message>
 </context>
 <context>
@@ -27803,6 +28208,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Template</source>
         <translation>Mẫu</translation>
     </message>
+    <message>
+        <source>AZ of broker %1</source>
+        <translation>AZ của broker %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::ResultLine</name>
@@ -30147,6 +30556,149 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
+    <name>ui::SnapshotsDialog</name>
+    <message>
+        <source>Of all replicas, including the files that it shares</source>
+        <translation>Của mọi bản sao, kể cả các tệp dùng chung</translation>
+    </message>
+    <message>
+        <source>Snapshots of %1</source>
+        <translation>Bản chụp của %1</translation>
+    </message>
+    <message>
+        <source>A snapshot has the layout, records, groups, schemas, users, ACLs and settings of one instant.</source>
+        <translation>Bản chụp giữ bố cục, bản ghi, nhóm, schema, người dùng, ACL và cài đặt tại một thời điểm.</translation>
+    </message>
+    <message>
+        <source>Snapshots</source>
+        <translation>Bản chụp</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Tên</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Thời gian</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Kích thước</translation>
+    </message>
+    <message>
+        <source>Take snapshot</source>
+        <translation>Tạo bản chụp</translation>
+    </message>
+    <message>
+        <source>Name (optional)</source>
+        <translation>Tên (không bắt buộc)</translation>
+    </message>
+    <message>
+        <source>No snapshots yet</source>
+        <translation>Chưa có bản chụp nào</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>Khôi phục…</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Xuất…</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>Xóa…</translation>
+    </message>
+    <message>
+        <source>Saving…</source>
+        <translation>Đang lưu…</translation>
+    </message>
+    <message>
+        <source>Saved the snapshot %1.</source>
+        <translation>Đã lưu bản chụp %1.</translation>
+    </message>
+    <message>
+        <source>Restore the snapshot %1?</source>
+        <translation>Khôi phục bản chụp %1?</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>Khôi phục</translation>
+    </message>
+    <message>
+        <source>Restoring…</source>
+        <translation>Đang khôi phục…</translation>
+    </message>
+    <message>
+        <source>Restored. To undo that, restore %1.</source>
+        <translation>Đã khôi phục. Để hoàn tác, hãy khôi phục %1.</translation>
+    </message>
+    <message>
+        <source>Export the snapshot %1</source>
+        <translation>Xuất bản chụp %1</translation>
+    </message>
+    <message>
+        <source>Whoever has the file can read all records, unless the cluster is encrypted.</source>
+        <translation>Ai có tệp này đều đọc được mọi bản ghi, trừ khi cụm được mã hóa.</translation>
+    </message>
+    <message>
+        <source>Include private keys and passwords</source>
+        <translation>Kèm khóa riêng và mật khẩu</translation>
+    </message>
+    <message>
+        <source>Choose a file…</source>
+        <translation>Chọn tệp…</translation>
+    </message>
+    <message>
+        <source>Exporting…</source>
+        <translation>Đang xuất…</translation>
+    </message>
+    <message>
+        <source>Exported to %1.</source>
+        <translation>Đã xuất ra %1.</translation>
+    </message>
+    <message>
+        <source>Snapshots (*%1)</source>
+        <translation>Bản chụp (*%1)</translation>
+    </message>
+    <message>
+        <source>Delete the snapshot %1?</source>
+        <translation>Xóa bản chụp %1?</translation>
+    </message>
+    <message>
+        <source>This cannot be undone.</source>
+        <translation>Không thể hoàn tác.</translation>
+    </message>
+    <message>
+        <source>Delete snapshot</source>
+        <translation>Xóa snapshot</translation>
+    </message>
+    <message>
+        <source>Deleting…</source>
+        <translation>Đang xóa…</translation>
+    </message>
+    <message>
+        <source>Deleted the snapshot %1.</source>
+        <translation>Đã xóa bản chụp %1.</translation>
+    </message>
+    <message>
+        <source>Snapshots…</source>
+        <translation>Bản chụp…</translation>
+    </message>
+    <message>
+        <source>Open the snapshot %1</source>
+        <translation>Mở bản chụp %1</translation>
+    </message>
+    <message>
+        <source>It becomes a new cluster in %1.</source>
+        <translation>Nó sẽ trở thành một cụm mới trong %1.</translation>
+    </message>
+    <message>
+        <source>Unpacking…</source>
+        <translation>Đang giải nén…</translation>
+    </message>
+</context>
+<context>
     <name>ui::SqlCatalogTree</name>
     <message>
         <source>Streams, tables and queries</source>
@@ -32033,6 +32585,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
             <numerusform>%1 topic</numerusform>
         </translation>
     </message>
+    <message>
+        <source>My changes</source>
+        <translation>Thay đổi của tôi</translation>
+    </message>
 </context>
 <context>
     <name>ui::TimelineAxis</name>
@@ -32122,6 +32678,22 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>The cluster&apos;s state is recorded only while it is open, and for at most 30 minutes.</source>
         <translation>Trạng thái của cluster chỉ được ghi khi cluster đang mở, và tối đa 30 phút.</translation>
     </message>
+    <message>
+        <source>Outcome: %1</source>
+        <translation>Kết quả: %1</translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>Hoàn tác…</translation>
+    </message>
+    <message>
+        <source>Change %1</source>
+        <translation>Thay đổi %1</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Thay đổi</translation>
+    </message>
 </context>
 <context>
     <name>ui::TimelinePanes</name>
@@ -32136,6 +32708,14 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Events</source>
         <translation>Sự kiện</translation>
+    </message>
+    <message>
+        <source>Undo the last change…</source>
+        <translation>Hoàn tác thay đổi gần nhất…</translation>
+    </message>
+    <message>
+        <source>Show my changes</source>
+        <translation>Hiện các thay đổi của tôi</translation>
     </message>
 </context>
 <context>
@@ -33842,6 +34422,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Next tab</source>
         <translation>Thẻ kế tiếp</translation>
+    </message>
+    <message>
+        <source>Cluster documents and snapshots (*.riparium *.yaml *.yml *.json *.riparium-snapshot)</source>
+        <translation>Tài liệu cụm và bản chụp (*.riparium *.yaml *.yml *.json *.riparium-snapshot)</translation>
     </message>
 </context>
 <context>

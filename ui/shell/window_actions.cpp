@@ -216,7 +216,7 @@ void addLifecycleActions(PaneRegistry& registry, MainWindow& window) {
     addEditLayoutAction(registry, window.openClusters());
     registry.add(ActionInfo{.id = u"cluster.reveal"_s,
                             .title = WindowActions::tr("Show data folder"),
-                            .menu = u"cluster"_s,
+                            .menu = u"data"_s,
                             .group = 5,
                             .run =
                                 [](ClusterContext* cluster, QWidget*) {

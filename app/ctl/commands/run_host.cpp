@@ -124,10 +124,11 @@ int run_temporary_cluster(const TemporaryCluster& plan, int socket) {
         options.unreported_client = plan.unreported_client;
         options.default_port = local::DefaultPortPolicy::never;
         // The folder of a snapshot has a layout, which the options have amended.
-        if (std::error_code error; exists(plan.folder / local::node_list_name, error))
+        if (std::error_code error; exists(plan.folder / local::node_list_name, error)) {
             options.override_layout = [&plan](api::ClusterLayout& stored) {
                 stored = plan.serve_options.layout;
             };
+        }
         options.loops = plan.serve_options.loops;
         if (plan.aws) options.entry_points.push_back(api::aws_entry_point(api::ListenerReach::machine));
         options.resources = access_rules_of(plan.resources);

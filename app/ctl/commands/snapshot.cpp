@@ -33,10 +33,10 @@ void snapshot_list(const Invocation& call) {
     boost::json::array all;
     for (const api::Snapshot& snapshot : BlockingSession(call).ask(api::ListSnapshots{}).snapshots) {
         all.push_back(snapshot_json(snapshot));
-        if (snapshot.damage.empty())
+        if (snapshot.damage.empty()) {
             table.row(
                 {snapshot.name, time_text(snapshot.time_ms), api::Text::bytes(snapshot.bytes).english()});
-        else
+        } else
             table.row({snapshot.name, "-", snapshot.damage});
     }
     print_result(call, all, all.empty() ? "There are no snapshots.\n" : table.text());
@@ -96,7 +96,8 @@ Commands snapshot_commands() {
          Target::local_cluster,
          snapshot_list,
          {output_option},
-         "SIZE counts all replicas, including the files that a snapshot shares."},
+         "SIZE counts all replicas, including the files that a snapshot shares.\n"
+         "  ripariumctl cluster snapshot list"},
         {"cluster snapshot restore",
          "NAME",
          "Return a local cluster to a snapshot",

@@ -23,9 +23,10 @@ std::vector<Text> restore_consequences(const SnapshotsResponse& cluster) {
         notes.emplace_back(Text("The databases, files and buckets of connectors do not go back. Connectors "
                                 "continue at their earlier offsets, and can repeat or miss records."));
     }
-    if (cluster.has_account)
+    if (cluster.has_account) {
         notes.emplace_back(
             Text("The AWS account, with its functions, queues and buckets, does not go back."));
+    }
     return notes;
 }
 

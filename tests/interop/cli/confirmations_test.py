@@ -41,6 +41,9 @@ ON_A_RUNNING_CLUSTER = {
     'certificate reset': '',
     'certificate revoke': '--name CN=app',
     'cluster key delete': '1 --master-key {folder}/key',
+    'cluster snapshot delete': 'good',
+    'cluster snapshot export': 'good {folder}/none.yaml',
+    'cluster snapshot restore': 'good',
     'cluster tiered-storage enable': '',
     'cluster undo': '',
     'config set': 'topic _schemas cleanup.policy=delete',
@@ -119,10 +122,12 @@ class Confirmations(ContextTest):
             plan = {'version': 1, 'partitions': [{'topic': 'orders', 'partition': 0, 'replicas': replicas}]}
             (self.folder / 'plan.json').write_text(json.dumps(plan))
 
+            server.ctl('cluster', 'snapshot', 'create', 'good')
             before = server.ctl('dump')
             self.assert_refused(ON_A_RUNNING_CLUSTER, '-d', data)
             self.assertEqual(server.ctl('dump'), before)
             self.assertEqual(server.ctl('consume', 'orders'), 'record\n')
+            server.ctl('cluster', 'snapshot', 'delete', 'good', '--yes')
 
         self.ctl('context create other -b 127.0.0.1:1')
         self.assert_refused(ON_A_STOPPED_CLUSTER)

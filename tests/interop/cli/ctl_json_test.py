@@ -44,6 +44,7 @@ class JsonOutput(unittest.TestCase):
             'fault rule create --api Produce --topic other --error NOT_ENOUGH_REPLICAS',
             f'certificate issue --name CN=app --out {shop.folder}/app',
             'alarm create lag --metric SumOffsetLag --above 1000',
+            'cluster snapshot create',
         ):
             shop.ctl(*line.split())
 
@@ -60,7 +61,7 @@ class JsonOutput(unittest.TestCase):
             'metrics alarm reassign template'
         )
         return {
-            **{f'{name} list': cluster for name in (*listed.split(), 'fault rule')},
+            **{f'{name} list': cluster for name in (*listed.split(), 'fault rule', 'cluster snapshot')},
             **{f'{name} list': account for name in ('aws function', 'aws mapping', 'aws firehose')},
             **{
                 f'{name} list': []

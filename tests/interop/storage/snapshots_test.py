@@ -36,7 +36,9 @@ class Ledger(threading.Thread):
     def __init__(self, server):
         super().__init__(daemon=True)
         self.producer = transactions.producer(server, 'ledger')
-        self.reader = confluent_kafka.Consumer({'bootstrap.servers': server.bootstrap, 'group.id': 'audit', 'log_level': 0})
+        self.reader = confluent_kafka.Consumer(
+            {'bootstrap.servers': server.bootstrap, 'group.id': 'audit', 'log_level': 0}
+        )
         self.committed, self.ending = 0, threading.Event()
 
     def run(self):
@@ -178,7 +180,9 @@ class Snapshots(unittest.TestCase):
         notes = self.data / 'broker-1/notes.txt'
         notes.parent.mkdir(parents=True)
         notes.write_text('mine')
-        self.assertIn('empty folder', ripariumctl('serve', '--snapshot', SAVED, '--data-dir', self.data, code=1))
+        self.assertIn(
+            'empty folder', ripariumctl('serve', '--snapshot', SAVED, '--data-dir', self.data, code=1)
+        )
         self.assertEqual(sorted(self.data.rglob('*')), [notes.parent, notes])
 
     def test_truncation_compaction_and_retention_never_alter_a_snapshot(self):
@@ -263,7 +267,9 @@ class Snapshots(unittest.TestCase):
         server.ctl('produce', 'orders', stdin='later\n')
         self.snapshot('restore', 'good', '--yes')
         self.assertEqual(server.ctl('consume', 'orders'), 'first-order\nsecond-order\n')
-        copied = ripariumctl('run', '--snapshot', self.file, '--master-key', key, '--', CTL, 'consume', 'orders')
+        copied = ripariumctl(
+            'run', '--snapshot', self.file, '--master-key', key, '--', CTL, 'consume', 'orders'
+        )
         self.assertEqual(copied, 'first-order\nsecond-order\n')
 
     def test_what_a_snapshot_would_leave_behind_is_refused(self):
@@ -285,7 +291,9 @@ class Snapshots(unittest.TestCase):
             self.assertEqual(json.loads(server.ctl('group', 'list', '-o', 'json'))[0]['lag'], 2)
 
         script = f'{server.arguments[0]} consume orders'
-        self.assertEqual(ripariumctl('run', '--snapshot', SAVED, '--', 'sh', '-c', script), 'one\ntwo\nthree\n')
+        self.assertEqual(
+            ripariumctl('run', '--snapshot', SAVED, '--', 'sh', '-c', script), 'one\ntwo\nthree\n'
+        )
 
     def test_a_damaged_or_foreign_file_is_refused_before_anything_changes(self):
         def archive(name, kind=tarfile.REGTYPE, **manifest):
