@@ -1,5 +1,6 @@
 // The ripariumctl reassign commands that run, list and control plans and single moves.
 
+#include "api/documents/placement.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/commands/changes.h"
 #include "app/ctl/external/cleanup_process.h"
@@ -170,7 +171,14 @@ void review_and_start_plan(const Invocation& call, BlockingSession& cluster, con
 }
 
 void reassign_execute(const Invocation& call) {
-    review_and_run_plan(call, read_plan_file(call.arguments[0]));
+    const api::ClusterPlan plan = read_plan_file(call.arguments[0]);
+    if (!call.has("--from-clone")) return review_and_run_plan(call, plan);
+
+    const auto limits = read_plan_limits(call);
+    BlockingSession cluster(call, BlockingSession::Rows::with);
+    std::set<std::int32_t> brokers;
+    for (const auto& [key, row] : cluster.rows().brokers) brokers.insert(key.id);
+    review_and_start_plan(call, cluster, api::plan_for_original(plan, brokers), limits);
 }
 
 void reassign_revert(const Invocation& call) {
@@ -338,7 +346,12 @@ Commands reassign_commands() {
          "Run a plan in batches and wait for completion",
          Target::any_cluster,
          reassign_execute,
-         {plan_throttle_option, moves_per_broker_option, assume_free_option, plan_no_wait_option, yes_option,
+         {{"--from-clone", "", "The plan was made on a clone of this cluster"},
+          plan_throttle_option,
+          moves_per_broker_option,
+          assume_free_option,
+          plan_no_wait_option,
+          yes_option,
           output_option},
          "FILE comes from 'reassign plan -o json' or from kafka-reassign-partitions.sh; - is standard input. "
          "The plan is checked against the cluster before anything moves. Ctrl+C cancels it. "

@@ -1,6 +1,7 @@
 #include "api/documents/placement.h"
 
 #include "api/rows/internal.h"
+#include "base/topics/service_topics.h"
 
 #include <algorithm>
 #include <fmt/ranges.h>
@@ -273,6 +274,27 @@ std::string broker_ids_text(const BrokerIdMap& ids) {
     std::vector<std::string> pairs;
     for (const auto& [id, other] : ids) pairs.push_back(fmt::format("{} = {}", id, other));
     return fmt::format("{}", fmt::join(pairs, ", "));
+}
+
+ClusterPlan plan_for_original(ClusterPlan plan, const std::set<std::int32_t>& original_brokers) {
+    BrokerIdMap originals;
+    for (const auto& [original, local] : local_broker_ids(original_brokers)) originals[local] = original;
+    const auto renumber = [&](std::vector<std::int32_t>& ids) {
+        for (std::int32_t& id : ids)
+            if (const auto found = originals.find(id); found != originals.end()) id = found->second;
+    };
+
+    std::erase_if(plan.moves,
+                  [](const PartitionMove& move) { return move.key.topic == base::copy_checkpoint_topic; });
+    for (PartitionMove& move : plan.moves) {
+        move.topic_id = {};
+        move.bytes.reset();
+        renumber(move.from);
+        renumber(move.to);
+    }
+    renumber(plan.removed_brokers);
+    renumber(plan.drained_brokers);
+    return plan;
 }
 
 } // namespace api

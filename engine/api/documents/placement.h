@@ -2,6 +2,7 @@
 // Keeps the replica placement of a cluster in its clone, and compares the placement of two clusters. Pure;
 // any thread.
 
+#include "api/commands/plan_commands.h"
 #include "api/documents/resource_diff.h"
 
 #include <array>
@@ -31,6 +32,10 @@ BrokerIdMap local_broker_ids(const std::set<std::int32_t>& ids);
 /// The part of clone_of() that sets `clone.placement` and the settings of the coordinators' topics, and notes
 /// what differs. `ids` may map several brokers to one. REQUIRES: `clone` has its layout and its topics.
 void keep_placement(const ResourcesResponse& dump, const BrokerIdMap& ids, LocalDocument& clone);
+
+/// Gives a clone's plan the IDs of `original_brokers`, and removes what only the clone has. Each move keeps
+/// its old replicas, so check_plan() refuses a plan that no longer fits.
+ClusterPlan plan_for_original(ClusterPlan plan, const std::set<std::int32_t>& original_brokers);
 
 /// Fails if records are in an offline partition, for which a copy would wait for minutes.
 base::Result<> check_records_readable(const ResourcesResponse& dump);

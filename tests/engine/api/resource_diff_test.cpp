@@ -92,6 +92,14 @@ private slots:
         QCOMPARE(api::local_broker_ids({1, 1000, 1001, 1002}),
                  (api::BrokerIdMap{{1, 1}, {1000, 3}, {1001, 4}, {1002, 2}}));
     }
+    void a_plan_of_the_clone_gets_the_broker_ids_of_the_original() {
+        const api::ClusterPlan rehearsed{.moves = {{.key = {"orders", 0}, .from = {3, 1}, .to = {2, 1}},
+                                                   {.key = {"__riparium_copy", 0}, .from = {3}, .to = {1}}},
+                                         .drained_brokers = {3}};
+        const api::ClusterPlan expected{.moves = {{.key = {"orders", 0}, .from = {0, 1}, .to = {1002, 1}}},
+                                        .drained_brokers = {0}};
+        QVERIFY(api::plan_for_original(rehearsed, {0, 1, 1002}) == expected);
+    }
     void a_clone_that_fits_has_the_placement_and_no_notes() {
         const auto dump = dump_with_placement({{"x", {{.id = 7}}}, {"y", {{.id = 3}}}}, {{7, 3}, {7, 3}});
         const api::LocalDocument clone = api::clone_of(dump, "twin");

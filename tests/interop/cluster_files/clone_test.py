@@ -51,15 +51,10 @@ class CloneThroughAContext(clone_case.CloneCase):
         self.assertEqual((minimums['__consumer_offsets'], minimums['single']), (1, 2))
 
     def test_a_plan_of_the_clone_fits_the_original(self):
-        drain = '--drain', 40, '--topic', 'pairs'
-        plan = json.loads(self.server.ctl('reassign', 'plan', *drain, '-o', 'json'))
-        self.assertEqual(len(plan['partitions']), 2)
-        for move in plan['partitions']:
-            del move['topic_id']
-
         file = self.folder / 'plan.json'
-        file.write_text(json.dumps(plan))
-        unconfirmed = run_cli('reassign', 'execute', file, '-d', self.source.ready['data_dir'], code=None)
+        file.write_text(self.server.ctl('reassign', 'plan', '--drain', 40, '-o', 'json'))
+        original = self.source.ready['data_dir']
+        unconfirmed = run_cli('reassign', 'execute', file, '--from-clone', '-d', original, code=None)
         self.assertRegex(unconfirmed.stderr, '(?s)pairs.*--yes')
 
     def test_compare_shows_the_placement_on_request(self):
