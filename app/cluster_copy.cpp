@@ -15,6 +15,7 @@
 #include "session/external/external_session.h"
 #include "session/local/control/attach.h"
 #include "session/local/control/cluster_access.h"
+#include "session/local/control/cluster_registry.h"
 
 #include <condition_variable>
 #include <fmt/format.h>
@@ -70,6 +71,7 @@ base::Result<std::unique_ptr<api::Session>> open_for_copy(const api::ClusterRef&
     auto context = contexts::ContextStore().load(cluster.context);
     if (!context) return context.error();
     external::SessionOptions options;
+    options.local_folder_of = local::data_dir_of_cluster;
     options.context = std::move(*context);
     options.polls = false;
     return external::open_session(std::move(options));
@@ -227,7 +229,8 @@ api::CopyProgress copy_cluster(const api::ClusterRef& from, const api::ClusterRe
     std::optional<DirectChange> change;
     hooks.check_clusters = [&](const std::string& source_id, const std::string& target_id) {
         auto usable = check_clusters(from, to, source_id, target_id);
-        if (usable && !change) change.emplace(to.data_dir, target_id, "CopyTopics", options.topic_patterns);
+        if (usable && !change && !options.fills_clone)
+            change.emplace(to.data_dir, target_id, "CopyTopics", options.topic_patterns);
         return usable;
     };
     hooks.check_target = [&] { return local::check_write_access(to); };

@@ -7,6 +7,7 @@
 #include "session/contexts/context_store.h"
 #include "session/contexts/properties_file.h"
 #include "session/external/external_session.h"
+#include "session/local/control/cluster_registry.h"
 
 namespace app {
 
@@ -62,6 +63,7 @@ base::Result<> saveContext(const api::Context& context, const api::Context& orig
 
 std::unique_ptr<api::Session> openContextSession(const api::Context& context) {
     external::SessionOptions options;
+    options.local_folder_of = local::data_dir_of_cluster;
     options.context = context;
     options.load_secrets = true;
     options.is_long_lived = true;

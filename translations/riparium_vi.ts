@@ -9092,6 +9092,14 @@ Khi có thành viên vào hoặc rời đi, group sẽ **cân bằng lại** (re
         <source>No group with committed offsets has yet to read them.</source>
         <translation>Không group nào có offset đã commit mà còn chưa đọc chúng.</translation>
     </message>
+    <message>
+        <source>If a resource then has no ACL, allow.everyone.if.no.acl.found decides who can use it.</source>
+        <translation>Nếu sau đó một tài nguyên không còn ACL nào, allow.everyone.if.no.acl.found sẽ quyết định ai được dùng nó.</translation>
+    </message>
+    <message>
+        <source>Some records were deleted since, so the group starts at the oldest that remain.</source>
+        <translation>Một số bản ghi đã bị xóa từ đó, nên nhóm sẽ bắt đầu từ bản ghi cũ nhất còn lại.</translation>
+    </message>
 </context>
 <context>
     <name>ui::About</name>

@@ -1,4 +1,5 @@
 #include "app/ctl/blocking_session.h"
+#include "api/commands/change_commands.h"
 
 #include "api/commands/config_commands.h"
 #include "api/commands/context_commands.h"
@@ -14,6 +15,7 @@
 #include "session/contexts/context_store.h"
 #include "session/external/external_session.h"
 #include "session/local/control/attach.h"
+#include "session/local/control/cluster_registry.h"
 #include "session/local/security/admin_connection.h"
 
 #include <boost/core/demangle.hpp>
@@ -81,6 +83,7 @@ void BlockingSession::open(const ClusterSelection& selection, Rows rows, Monitor
                      printable(context_ ? context_->bootstrap_servers : selection.data_dir));
     if (context_) {
         external::SessionOptions options;
+        options.local_folder_of = local::data_dir_of_cluster;
         options.context = *context_;
         options.load_secrets = !context_->secret_keys.empty();
         options.polls = rows == Rows::with || monitoring == Monitoring::live;
@@ -227,13 +230,25 @@ base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
 
     base::log::debug("app", "Request: {}", boost::core::demangle(command.type().name()));
 
-    const auto progress = show_progress();
-    return client_.wait_for(std::move(command), [&] {
+    const bool is_external_change = context_ && command.impact().effect != api::Effect::reads;
+    auto progress = show_progress();
+    auto response = client_.wait_for(std::move(command), [&] {
         if (is_interrupted_ && is_interrupted_()) return false;
         if (follows_safety) follow_safety();
         if (on_update) on_update();
         return true;
     });
+    progress.reset();
+
+    // Only this process knows that it could not record the change.
+    if (is_external_change && response) {
+        const auto recorded = client_.wait_for(api::DescribeChanges{}, [] { return true; });
+        const auto* changes = recorded ? recorded->get_if<api::ChangesResponse>() : nullptr;
+        const auto* failure = recorded ? recorded->get_if<api::Failed>() : nullptr;
+        const std::string problem = changes ? changes->problem : failure ? failure->detail : "";
+        if (!problem.empty()) std::cerr << "Warning: " << printable(problem) << '\n';
+    }
+    return response;
 }
 
 Failure BlockingSession::failure_of(const base::Error& error, std::string_view subject) const {

@@ -43,13 +43,14 @@ void dispatch(std::vector<std::string> words) {
     // Exit silently when the reader of standard output closes the pipe, like any Unix filter.
     if (parsed.call.command->target != Command::Target::no_cluster) std::signal(platform::sigpipe, SIG_DFL);
     parsed.call.command->run(parsed.call);
-    record_client_success();
 }
 
 } // namespace
 
 int run_command_line(const std::vector<std::string>& words) {
-    return exit_code_of([&] { dispatch(words); });
+    const int code = exit_code_of([&] { dispatch(words); });
+    record_client_outcome(code == 0);
+    return code;
 }
 
 } // namespace ctl

@@ -24,6 +24,7 @@ namespace ctl {
 namespace {
 
 std::optional<app::DirectChange> client_change;
+api::ChangeOutcome outcome_on_failure = api::ChangeOutcome::unknown;
 
 void record_client_change(const Invocation& call, const BrokerAccess& access, const Impacts& impacts) {
     if (impacts.empty()) return;
@@ -33,7 +34,10 @@ void record_client_change(const Invocation& call, const BrokerAccess& access, co
     if (names.empty() && !call.arguments.empty()) names.insert(call.arguments.front());
 
     const char* action = "StartLoadGenerators";
-    if (call.command_name == "produce") action = "ProduceRecords";
+    if (call.command_name == "produce") {
+        action = "ProduceRecords";
+        outcome_on_failure = api::ChangeOutcome::failed;
+    }
     if (call.command_name == "consume") action = "ConsumeInGroup";
     client_change.emplace(access.data_dir, access.cluster_id, action,
                           std::vector(names.begin(), names.end()));
@@ -156,8 +160,13 @@ BrokerAccess broker_access_of(const Invocation& call, const Impacts& impacts) {
     return access;
 }
 
-void record_client_success() {
-    if (client_change) client_change->finish(api::ChangeOutcome::succeeded);
+void note_client_write() {
+    outcome_on_failure = api::ChangeOutcome::partial;
+}
+
+void record_client_outcome(bool has_succeeded) {
+    if (client_change)
+        client_change->finish(has_succeeded ? api::ChangeOutcome::succeeded : outcome_on_failure);
     client_change.reset();
 }
 

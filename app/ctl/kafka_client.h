@@ -27,7 +27,9 @@ base::Result<client::ClusterOptions> client_options_of(const BrokerAccess& acces
 BrokerAccess broker_access_of(const Invocation& call, const Impacts& impacts);
 std::unique_ptr<client::WaitingClient> connect_client(const Invocation& call, const Impacts& impacts);
 /// Those two also record the `impacts` as a change. Its outcome is unknown unless this is called.
-void record_client_success();
+void record_client_outcome(bool has_succeeded);
+/// Records may have been written, so a failure is only a partial one.
+void note_client_write();
 /// For reading records from any cluster, not only the selected one.
 std::unique_ptr<client::WaitingClient> connect_reader(const Invocation& call,
                                                       const ClusterSelection& cluster);

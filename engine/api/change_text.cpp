@@ -268,6 +268,21 @@ Text undo_warning(const UndoPlan& plan) {
             sentences.push_back(Text("Without cleanup.policy=compact, retention can delete schemas."));
     }
 
+    if (std::holds_alternative<RemoveAcls>(plan.inverse)) {
+        sentences.push_back(
+            Text("If a resource then has no ACL, allow.everyone.if.no.acl.found decides who can use it."));
+    }
+
+    if (const auto* reset = std::get_if<ResetGroup>(&plan.inverse)) {
+        const auto is_old = [](const GroupOffset& wanted, const ChangedValue& value) {
+            return std::to_string(wanted.offset) == value.before;
+        };
+        if (!std::ranges::equal(reset->offsets, undone_values(plan.change), is_old)) {
+            sentences.push_back(
+                Text("Some records were deleted since, so the group starts at the oldest that remain."));
+        }
+    }
+
     const auto is_first_commit = [](const ChangedValue& value) { return !value.before; };
     const auto kept = std::ranges::count_if(plan.change.values, is_first_commit);
     if (std::holds_alternative<ResetGroup>(plan.inverse) && kept > 0) {

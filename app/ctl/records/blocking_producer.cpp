@@ -1,5 +1,6 @@
 #include "app/ctl/records/blocking_producer.h"
 
+#include "app/ctl/kafka_client.h"
 #include "app/ctl/output.h"
 #include "app/ctl/records/checked_input.h"
 #include "platform/descriptor.h"
@@ -19,6 +20,7 @@ BlockingProducer::BlockingProducer(client::WaitingClient& client, client::Produc
 }
 
 BlockingProducer::~BlockingProducer() {
+    if (producer_.written() + producer_.uncertain() > 0) note_client_write();
     client_.while_waiting({});
     client_.on_interrupt({});
 }

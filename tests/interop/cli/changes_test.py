@@ -21,7 +21,9 @@ class AnyCluster:
     def setUp(self):
         super().setUp()
         self.folder = self.enterContext(Folder())
-        self.server = self.enterContext(Server('--preset', 'single', '--data-dir', self.folder))
+        self.server = self.enterContext(
+            Server('--preset', 'single', '--data-dir', self.folder, environment=self.server_environment())
+        )
         self.ctl('context create real --read-write -b', self.server.bootstrap)
         self.on_cluster('topic create orders:1')
 
@@ -88,6 +90,28 @@ class AnyCluster:
         [step] = self.json('group reset billing --to-earliest --dry-run', *self.selection)
         self.assertEqual((step['before'], step['skipped']), (9, -9))
 
+    def test_the_undo_of_a_reset_stays_within_the_log(self):
+        self.produce(30)
+        self.on_cluster('group reset billing -t orders --to-offset 9 --yes')
+        self.on_cluster('group reset billing --to-latest --yes')
+        reset = self.changes()[-1]['id']
+        self.on_cluster('topic delete-records orders --partition 0 --offset 20 --yes')
+
+        self.assertIn('deleted since', self.on_cluster(f'cluster undo {reset} --yes').stderr)
+        self.assertEqual(self.changes()[-1]['values'], [{'key': 'orders-0', 'before': '30', 'after': '20'}])
+
+    def test_undo_spares_a_new_topic_of_the_same_name(self):
+        self.on_cluster('config set topic orders retention.ms=-1')
+        self.on_cluster('topic delete orders --yes')
+        self.on_cluster('topic create orders:1 --config retention.ms=-1')
+        self.assertIn('has deleted its topic', self.on_cluster('cluster undo 2 --yes', code=1).stderr)
+
+    def test_a_produce_that_wrote_nothing_does_not_stop_an_undo(self):
+        self.on_cluster('config set topic orders segment.ms=700000')
+        self.on_cluster('produce missing', stdin='record\n', code=1)
+        self.assertEqual(self.changes()[-1]['outcome'], 'failed')
+        self.assertIn('Undid change 2', self.on_cluster('cluster undo --yes').stderr)
+
     def test_a_shorter_retention_counts_the_records_and_names_the_groups(self):
         self.produce(40, age_ms=3 * HOUR_MS)
         self.produce(60)
@@ -126,6 +150,18 @@ class LocalCluster(AnyCluster, ContextTest):
     def file(self):
         return pathlib.Path(self.folder, 'changes.jsonl')
 
+    def server_environment(self):
+        return None
+
+    def test_changes_through_its_address_are_in_the_same_list(self):
+        self.ctl('config set topic orders segment.ms=700000 -b', self.server.bootstrap)
+        self.ctl('produce orders --context real', stdin='record\n')
+        actions = [change['action'] for change in self.changes()]
+        self.assertEqual(actions, ['CreateTopics', 'AlterConfig', 'ProduceRecords'])
+
+        self.on_cluster('cluster undo 2 --yes')
+        until_equal(self.overrides, {})
+
 
 class ExternalCluster(AnyCluster, ContextTest):
     selection = '--context', 'real'
@@ -134,6 +170,10 @@ class ExternalCluster(AnyCluster, ContextTest):
         folder = pathlib.Path(os.environ['XDG_STATE_HOME'], 'riparium/changes')
         return folder / self.server.ready['cluster_id'] / 'changes.jsonl'
 
+    def server_environment(self):
+        """With a state folder of its own, the server is not one of this user's clusters."""
+        return {**os.environ, 'XDG_STATE_HOME': os.environ['XDG_STATE_HOME'] + '/other'}
+
     def test_a_copy_is_recorded_for_its_target(self):
         self.produce(3)
         with Server('--preset', 'single') as target:
@@ -141,6 +181,22 @@ class ExternalCluster(AnyCluster, ContextTest):
             self.ctl('copy --from real --topic orders --to', folder)
             [copy] = self.json('cluster changes -d', folder)
         self.assertEqual((copy['action'], copy['outcome']), ('CopyTopics', 'succeeded'))
+
+    def test_a_change_that_cannot_be_recorded_is_made_with_a_warning(self):
+        self.file().unlink()
+        self.file().mkdir()
+        self.assertIn('Warning', self.on_cluster('config set topic orders segment.ms=700000').stderr)
+        until_equal(self.overrides, {'segment.ms': '700000'})
+
+    def test_the_undo_of_a_plan_refuses_replicas_that_were_moved_since(self):
+        with Server('--preset', 'dev') as server:
+            server.ctl('topic', 'create', 'moved:1:1')
+            [topic] = self.json('topic describe moved -b', server.bootstrap)
+            first, second = {1, 2, 3} - set(topic['partition_details'][0]['replicas'])
+            server.ctl('reassign', 'partition', 'moved', 0, first)
+            self.ctl(f'reassign partition moved 0 {second} -b', server.bootstrap)
+            refusal = self.ctl('cluster undo 2 --dry-run -d', server.ready['data_dir'], code=1).stderr
+        self.assertIn('moved-0 was changed since', refusal)
 
     def test_undo_passes_the_guards_of_the_context(self):
         self.on_cluster('config set topic orders segment.ms=700000')

@@ -14,7 +14,7 @@ import confluent_kafka
 from harness import kafka_connect, streaming_sql
 from harness.deployment import Deployment
 from harness.public_names import CLI_JSON, json_names
-from harness.server import ripariumctl
+from harness.server import Server, ripariumctl
 from harness.waiting import until_equal
 
 
@@ -44,7 +44,6 @@ class JsonOutput(unittest.TestCase):
             'fault rule create --api Produce --topic other --error NOT_ENOUGH_REPLICAS',
             f'certificate issue --name CN=app --out {shop.folder}/app',
             'alarm create lag --metric SumOffsetLag --above 1000',
-            'cluster snapshot create',
         ):
             shop.ctl(*line.split())
 
@@ -55,13 +54,16 @@ class JsonOutput(unittest.TestCase):
         shop.ctl('consume', 'orders', '-g', os.fsdecode(b'not-utf-8-\xff'), '-n', '1')
         ripariumctl('context', 'create', 'shop', '-b', bootstrap)
 
+        untiered = self.enterContext(Server('--preset', 'single'))
+        untiered.ctl('cluster', 'snapshot', 'create')
+
         cluster, account = ['-d', shop.data_dir], ['--account', shop.account.folder]
         listed = (
             'topic group quota transaction acl user schema connector broker client workload certificate '
             'metrics alarm reassign template'
         )
         return {
-            **{f'{name} list': cluster for name in (*listed.split(), 'fault rule', 'cluster snapshot')},
+            **{f'{name} list': cluster for name in (*listed.split(), 'fault rule')},
             **{f'{name} list': account for name in ('aws function', 'aws mapping', 'aws firehose')},
             **{
                 f'{name} list': []
@@ -71,6 +73,7 @@ class JsonOutput(unittest.TestCase):
             'lab describe': ['keys'],
             'template describe': ['sample-orders', *cluster],
             'cluster key list': [*cluster, '--master-key', next((shop.folder / 'account/keys').iterdir())],
+            'cluster snapshot list': ['-d', untiered.ready['data_dir']],
             'approval list': [shop.data_dir],
             'context describe': ['shop'],
             'status': ['--partitions', *cluster],

@@ -243,6 +243,7 @@ class Snapshots(unittest.TestCase):
 
         with Server('--snapshot', self.file) as copy:
             self.assertNotEqual(copy.bootstrap, server.bootstrap)
+            self.assertNotEqual(copy.ready['cluster_id'], server.ready['cluster_id'])
             self.assertNotIn('found', copy.ready)
             self.assertEqual(copy.ctl('consume', 'orders'), 'first-order\nsecond-order\n')
         self.assertFalse(pathlib.Path(copy.ready['data_dir']).exists())

@@ -1,6 +1,7 @@
 #include "session/admin/changes/change_recorder.h"
 
 #include "api/change_text.h"
+#include "api/commands/metadata_commands.h"
 #include "api/commands/record_commands.h"
 #include "api/commands/topic_commands.h"
 #include "base/secrets/secrets.h"
@@ -86,12 +87,46 @@ bool undo_restarts_nodes(const api::UndoPlan& plan, const api::ResponseBody& pre
            });
 }
 
-/// Whether a PlanUndo without an ID stops at this change. The controls of a plan belong to that plan.
+/// Whether a PlanUndo without an ID stops at this change. The controls of a plan belong to that plan, and
+/// saving a snapshot leaves the cluster as it is.
 bool is_step_of_undo(const api::Change& change) {
-    constexpr std::string_view plan_controls[] = {"PausePlan", "ResumePlan", "CancelPlan",
-                                                  "RemovePlanThrottle"};
+    constexpr std::string_view passed[] = {"PausePlan",          "ResumePlan",     "CancelPlan",
+                                           "RemovePlanThrottle", "CreateSnapshot", "DeleteSnapshot"};
     return change.undoes == 0 && change.undone_by == 0 && api::may_have_effect(change) &&
-           !std::ranges::contains(plan_controls, change.action);
+           !std::ranges::contains(passed, change.action);
+}
+
+/// A new topic of the same name may have the same values by chance.
+bool deletes_topic_of(const api::Change& later, const api::Change& change) {
+    if (later.id < change.id || later.action != "DeleteTopics" || !api::may_have_effect(later)) return false;
+
+    const auto is_deleted = [&](const std::string& topic) {
+        return std::ranges::contains(later.subjects, topic);
+    };
+    if (const auto& owner = change.config_owner)
+        return owner->kind == api::ConfigResource::topic && is_deleted(owner->name);
+    return change.action == "ResetGroup" &&
+           std::ranges::any_of(change.values, [&](const api::ChangedValue& value) {
+               return is_deleted(value.key.substr(0, value.key.rfind('-')));
+           });
+}
+
+base::Result<> check_replicas_unchanged(const api::ClusterPlan& revert, const api::TopicsResponse& present) {
+    std::map<api::PartitionKey, std::vector<std::int32_t>> replicas;
+    for (const api::TopicMetadata& topic : present.topics) {
+        for (const api::PartitionMetadata& partition : topic.partitions) {
+            replicas[{topic.name, partition.index}] = partition.replicas;
+        }
+    }
+
+    for (const api::PartitionMove& move : revert.moves) {
+        if (replicas[move.key] == move.from) continue;
+        return base::Error(base::ErrorCategory::refused,
+                           fmt::format("{}-{} was changed since: it is on {}, and this change left it on {}.",
+                                       move.key.topic, move.key.partition, fmt::join(replicas[move.key], ","),
+                                       fmt::join(move.from, ",")));
+    }
+    return {};
 }
 
 } // namespace
@@ -225,9 +260,14 @@ base::Result<api::Change> ChangeRecorder::change_to_undo(std::int64_t id) const 
     if (!change)
         return base::Error(base::ErrorCategory::not_found, fmt::format("No change {} is recorded.", id));
 
-    const api::Text obstacle = api::undo_obstacle(*change);
-    if (obstacle.empty()) return *change;
-    return undo_refusal(*change, {base::ErrorCategory::refused, obstacle.english()});
+    if (const api::Text obstacle = api::undo_obstacle(*change); !obstacle.empty())
+        return undo_refusal(*change, {base::ErrorCategory::refused, obstacle.english()});
+
+    const auto deletion =
+        std::ranges::find_if(log_.changes(), std::bind_back(deletes_topic_of, std::cref(*change)));
+    if (deletion == log_.changes().end()) return *change;
+    return undo_refusal(*change, {base::ErrorCategory::refused,
+                                  fmt::format("Change {} has deleted its topic.", deletion->id)});
 }
 
 /// It never passes over a change that cannot be undone, because the user may mean that one.
@@ -262,6 +302,8 @@ void ChangeRecorder::plan_undo(api::RequestId request_id, const api::PlanUndo& c
         const auto allowed = check_undo(plan.change, plan.command(), present_values);
         if (!allowed) return responder_.respond(request_id, allowed);
 
+        if (std::holds_alternative<api::ResetGroup>(plan.inverse)) return plan_reset(request_id, plan);
+
         const bool restarts = undo_restarts_nodes(plan, present_values);
         responder_.respond(request_id, api::UndoPlan{plan.change, plan.inverse, restarts});
     };
@@ -269,6 +311,28 @@ void ChangeRecorder::plan_undo(api::RequestId request_id, const api::PlanUndo& c
     std::optional<api::Command> query = old_values_query(plan.command());
     if (!query) return respond({});
     ask(std::move(*query), respond);
+}
+
+/// A commit outside the log would leave the position to auto.offset.reset, which skips all by default.
+void ChangeRecorder::plan_reset(api::RequestId request_id, const api::UndoPlan& plan) {
+    const auto& reset = std::get<api::ResetGroup>(plan.inverse);
+    api::PlanOffsetReset to_starts{reset.id, {api::OffsetReset::Target::earliest}};
+    for (const api::GroupOffset& old : reset.offsets)
+        to_starts.topics.push_back(fmt::format("{}:{}", old.topic, old.partition));
+
+    ask(std::move(to_starts), [this, request_id, change = plan.change, reset](const api::ResponseBody& body) {
+        if (const auto* error = body.get_if<api::Failed>())
+            return responder_.fail(request_id, undo_refusal(change, *error));
+
+        std::map<api::PartitionKey, std::int64_t> starts;
+        for (const api::GroupOffset& start : body.get<api::OffsetResetPlan>().offsets())
+            starts[{start.topic, start.partition}] = start.offset;
+
+        api::ResetGroup inverse = reset;
+        for (api::GroupOffset& old : inverse.offsets)
+            old.offset = std::max(old.offset, starts[{old.topic, old.partition}]);
+        responder_.respond(request_id, api::UndoPlan{change, inverse});
+    });
 }
 
 void ChangeRecorder::plan_revert(api::RequestId request_id, const api::Change& change) {
@@ -281,7 +345,13 @@ void ChangeRecorder::plan_revert(api::RequestId request_id, const api::Change& c
         }
 
         const api::ExecutePlan inverse{body.get<api::RevertPlanResponse>().plan, {}};
-        responder_.respond(request_id, api::UndoPlan{change, inverse});
+        ask(api::DescribeTopics{}, [this, request_id, change, inverse](const api::ResponseBody& topics) {
+            const auto* present = topics.get_if<api::TopicsResponse>();
+            const auto unchanged = present ? check_replicas_unchanged(inverse.plan, *present)
+                                           : base::Error(topics.get<api::Failed>());
+            if (!unchanged) return responder_.fail(request_id, undo_refusal(change, unchanged.error()));
+            responder_.respond(request_id, api::UndoPlan{change, inverse});
+        });
     });
 }
 

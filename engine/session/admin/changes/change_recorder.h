@@ -53,6 +53,7 @@ private:
     const api::Change* change_of_plan() const;
 
     void plan_undo(api::RequestId request_id, const api::PlanUndo& command);
+    void plan_reset(api::RequestId request_id, const api::UndoPlan& plan);
     void plan_revert(api::RequestId request_id, const api::Change& change);
     base::Result<api::Change> last_change_to_undo() const;
     base::Result<api::Change> change_to_undo(std::int64_t id) const;

@@ -96,6 +96,7 @@ void add_acl_values(api::Change& change, const std::vector<api::Acl>& acls, bool
     const auto* existing = old_values.get_if<api::AclsResponse>();
     change.has_old_values = existing != nullptr;
 
+    change.subjects.clear();
     std::vector<api::Acl> changed;
     for (const api::Acl& acl : std::set(acls.begin(), acls.end())) {
         if (!std::ranges::contains(change.subjects, acl.principal)) change.subjects.push_back(acl.principal);
@@ -303,6 +304,10 @@ bool is_recorded(const api::Command& command) {
     // An AWS account sets this key at every start.
     const auto* config = command.get_if<api::AlterConfig>();
     if (config && config->changes.contains(std::string(metadata::msk_tiered_limits_key))) return false;
+
+    // The placement is a part of the creation of a clone.
+    const auto* applied = command.get_if<api::ApplyResources>();
+    if (applied && !applied->placement.empty()) return false;
 
     // They are listed by name, because some belong to features.
     constexpr std::string_view bookkeeping[] = {"StartCluster", "StopCluster",   "UseAccount",

@@ -35,6 +35,7 @@ std::optional<RegisteredCluster> inspect_data_dir(const fs::path& data_dir) {
     platform::PosixDisk disk;
     if (const auto list = load_node_list(disk, data_dir)) {
         cluster.name = list->cluster;
+        cluster.cluster_id = list->cluster_id;
         for (const NodeList::Node& node : list->nodes) {
             if (node.ref.kind == api::NodeKind::broker)
                 cluster.bootstrap += (cluster.bootstrap.empty() ? "" : ",") + node.endpoint.text();
@@ -106,6 +107,17 @@ std::vector<fs::path> ClusterRegistry::entries() const {
     for (fs::directory_iterator at(root_, error), end; !error && at != end; at.increment(error))
         if (is_own_file(at->path(), platform::FileType::link)) links.push_back(at->path());
     return links;
+}
+
+fs::path data_dir_of_cluster(const std::string& cluster_id) {
+    fs::path found;
+    for (const RegisteredCluster& cluster : ClusterRegistry().list()) {
+        // A copied folder has the ID of its original.
+        if (cluster.cluster_id == cluster_id && (found.empty() || cluster.running) &&
+            check_not_attached(cluster.data_dir))
+            found = cluster.data_dir;
+    }
+    return found;
 }
 
 } // namespace local

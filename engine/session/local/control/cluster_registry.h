@@ -14,6 +14,7 @@ struct RegisteredCluster {
     std::filesystem::path data_dir;
     std::string bootstrap; ///< The broker addresses of the current or the last run.
     bool running = false;  ///< A process of this user accepts connections on its control socket.
+    std::string cluster_id{};
 };
 
 class ClusterRegistry {
@@ -35,5 +36,9 @@ private:
 
     std::filesystem::path root_;
 };
+
+/// The data folder of the local cluster with this ID, or empty. Its changes are stored there, also those that
+/// are made through its addresses.
+std::filesystem::path data_dir_of_cluster(const std::string& cluster_id);
 
 } // namespace local

@@ -2,11 +2,13 @@
 
 #include "api/rows/schema_registry_row.h"
 #include "base/clock.h"
+#include "base/rng.h"
 #include "base/stored_format.h"
 #include "base/topics/service_topics.h"
 #include "kafka/metadata/image_delta.h"
 #include "kafka/metadata/records.h"
 #include "kafka/records/reader.h"
+#include "kafka/storage/meta_properties.h"
 #include "platform/files.h"
 #include "platform/posix_disk.h"
 #include "platform/posix_io.h"
@@ -44,7 +46,8 @@ const char* secret_holder_of(const metadata::MetadataRecord& record) {
     const bool is_of_broker =
         config->resource_type == std::to_underlying(metadata::ConfigResourceType::broker);
     const api::ConfigResource owner{is_of_broker ? api::ConfigResource::broker : api::ConfigResource::topic};
-    return admin::is_secret_config(owner, config->name, *config->value) ? "its settings" : nullptr;
+    return admin::is_secret_config(owner, config->name, *config->value) ? "its settings, also earlier ones,"
+                                                                        : nullptr;
 }
 
 /// The metadata log also has the settings that were deleted since, so every record is read. The files of an
@@ -57,7 +60,7 @@ base::Result<> check_no_passwords(const NodeList& list, const ArchivedFiles& fil
                         "it anyway, include the secrets (--with-secrets).",
                         what));
     };
-    if (has_secret(*list.layout)) return refusal("its settings");
+    if (has_secret(*list.layout)) return refusal("its broker settings");
 
     platform::PosixDisk disk;
     for (const auto& [path, source] : files) {
@@ -202,6 +205,26 @@ private:
     std::int64_t files_ = 0, free_bytes_ = 0;
 };
 
+/// Contexts, copies and recorded changes tell clusters apart by their ID.
+base::Result<> set_cluster_id(const fs::path& folder, const std::string& id) {
+    platform::PosixDisk disk;
+    const auto nodes = disk.list(folder);
+    if (!nodes) return nodes.error();
+
+    for (const platform::DirectoryEntry& node : *nodes) {
+        const fs::path file = folder / node.name / "meta.properties";
+        const auto bytes = platform::read_file(disk, file);
+        auto properties = bytes ? storage::MetaProperties::decode(base::as_text(*bytes)) : std::nullopt;
+        if (!properties) continue;
+
+        properties->cluster_id = id;
+        if (auto written = platform::write_new_file(disk, file, base::as_bytes(properties->encode()));
+            !written)
+            return written;
+    }
+    return {};
+}
+
 base::Result<> stage_snapshot_file(const fs::path& file, const fs::path& staging) {
     SnapshotUnpacker unpacker(staging);
     if (const auto unpacked = unpacker.unpack(file); !unpacked)
@@ -215,6 +238,10 @@ base::Result<> stage_snapshot_file(const fs::path& file, const fs::path& staging
 
     NodeList list = portable_node_list(*stored);
     list.restored_ms = base::SystemClock().wall_ms();
+
+    auto rng = base::Rng::from_system();
+    list.cluster_id = base::Uuid::random(rng).text();
+    if (auto renamed = set_cluster_id(staging, list.cluster_id); !renamed) return renamed;
 
     // The original may be open in the same window.
     constexpr std::size_t max_name_length = 64;
