@@ -9074,7 +9074,7 @@ Khi có thành viên vào hoặc rời đi, group sẽ **cân bằng lại** (re
     </message>
     <message>
         <source>The layout, records, groups, schemas, users, ACLs and settings go back, and a running cluster restarts. The present state is saved as a snapshot first.</source>
-        <translation>Bố cục, bản ghi, nhóm, schema, người dùng, ACL và cài đặt sẽ quay về như trước, và cụm đang chạy sẽ khởi động lại. Trạng thái hiện tại được lưu thành một bản chụp trước đó.</translation>
+        <translation>Bố cục, bản ghi, group, schema, người dùng, ACL và cài đặt sẽ quay về như trước, và cluster đang chạy sẽ khởi động lại. Trạng thái hiện tại được lưu thành một bản chụp trước đó.</translation>
     </message>
     <message>
         <source>These clients are connected: %1. Restart them afterwards, because their positions will be ahead of the logs.</source>
@@ -9098,7 +9098,7 @@ Khi có thành viên vào hoặc rời đi, group sẽ **cân bằng lại** (re
     </message>
     <message>
         <source>Some records were deleted since, so the group starts at the oldest that remain.</source>
-        <translation>Một số bản ghi đã bị xóa từ đó, nên nhóm sẽ bắt đầu từ bản ghi cũ nhất còn lại.</translation>
+        <translation>Một số bản ghi đã bị xóa từ đó, nên group sẽ bắt đầu từ bản ghi cũ nhất còn lại.</translation>
     </message>
 </context>
 <context>
@@ -30567,7 +30567,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <name>ui::SnapshotsDialog</name>
     <message>
         <source>Of all replicas, including the files that it shares</source>
-        <translation>Của mọi bản sao, kể cả các tệp dùng chung</translation>
+        <translation>Của mọi replica, kể cả các tệp dùng chung</translation>
     </message>
     <message>
         <source>Snapshots of %1</source>
@@ -30575,7 +30575,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>A snapshot has the layout, records, groups, schemas, users, ACLs and settings of one instant.</source>
-        <translation>Bản chụp giữ bố cục, bản ghi, nhóm, schema, người dùng, ACL và cài đặt tại một thời điểm.</translation>
+        <translation>Bản chụp giữ bố cục, bản ghi, group, schema, người dùng, ACL và cài đặt tại một thời điểm.</translation>
     </message>
     <message>
         <source>Snapshots</source>
@@ -30647,7 +30647,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Whoever has the file can read all records, unless the cluster is encrypted.</source>
-        <translation>Ai có tệp này đều đọc được mọi bản ghi, trừ khi cụm được mã hóa.</translation>
+        <translation>Ai có tệp này đều đọc được mọi bản ghi, trừ khi cluster được mã hóa.</translation>
     </message>
     <message>
         <source>Include private keys and passwords</source>
@@ -30699,7 +30699,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>It becomes a new cluster in %1.</source>
-        <translation>Nó sẽ trở thành một cụm mới trong %1.</translation>
+        <translation>Nó sẽ trở thành một cluster mới trong %1.</translation>
     </message>
     <message>
         <source>Unpacking…</source>
@@ -34433,7 +34433,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Cluster documents and snapshots (*.riparium *.yaml *.yml *.json *.riparium-snapshot)</source>
-        <translation>Tài liệu cụm và bản chụp (*.riparium *.yaml *.yml *.json *.riparium-snapshot)</translation>
+        <translation>Tài liệu cluster và bản chụp (*.riparium *.yaml *.yml *.json *.riparium-snapshot)</translation>
     </message>
 </context>
 <context>

@@ -243,9 +243,8 @@ base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
     // Only this process knows that it could not record the change.
     if (is_external_change && response) {
         const auto recorded = client_.wait_for(api::DescribeChanges{}, [] { return true; });
-        const auto* changes = recorded ? recorded->get_if<api::ChangesResponse>() : nullptr;
-        const auto* failure = recorded ? recorded->get_if<api::Failed>() : nullptr;
-        const std::string problem = changes ? changes->problem : failure ? failure->detail : "";
+        const std::string problem =
+            recorded ? recorded->get<api::ChangesResponse>().problem : recorded.error().detail;
         if (!problem.empty()) std::cerr << "Warning: " << printable(problem) << '\n';
     }
     return response;

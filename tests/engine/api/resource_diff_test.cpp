@@ -98,7 +98,7 @@ private slots:
                                          .drained_brokers = {3}};
         const api::ClusterPlan expected{.moves = {{.key = {"orders", 0}, .from = {0, 1}, .to = {1002, 1}}},
                                         .drained_brokers = {0}};
-        QVERIFY(api::plan_for_original(rehearsed, {0, 1, 1002}) == expected);
+        QCOMPARE(api::plan_for_original(rehearsed, {0, 1, 1002}), expected);
     }
     void a_clone_that_fits_has_the_placement_and_no_notes() {
         const auto dump = dump_with_placement({{"x", {{.id = 7}}}, {"y", {{.id = 3}}}}, {{7, 3}, {7, 3}});

@@ -193,8 +193,8 @@ class ExternalCluster(AnyCluster, ContextTest):
             server.ctl('topic', 'create', 'moved:1:1')
             [topic] = self.json('topic describe moved -b', server.bootstrap)
             first, second = {1, 2, 3} - set(topic['partition_details'][0]['replicas'])
-            server.ctl('reassign', 'partition', 'moved', 0, first)
-            self.ctl(f'reassign partition moved 0 {second} -b', server.bootstrap)
+            server.ctl('reassign', 'moved', 0, first)
+            self.ctl(f'reassign moved 0 {second} -b', server.bootstrap)
             refusal = self.ctl('cluster undo 2 --dry-run -d', server.ready['data_dir'], code=1).stderr
         self.assertIn('moved-0 was changed since', refusal)
 
