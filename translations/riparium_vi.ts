@@ -9074,7 +9074,7 @@ Khi có thành viên vào hoặc rời đi, group sẽ **cân bằng lại** (re
     </message>
     <message>
         <source>The layout, records, groups, schemas, users, ACLs and settings go back, and a running cluster restarts. The present state is saved as a snapshot first.</source>
-        <translation>Bố cục, bản ghi, group, schema, người dùng, ACL và cài đặt sẽ quay về như trước, và cluster đang chạy sẽ khởi động lại. Trạng thái hiện tại được lưu thành một bản chụp trước đó.</translation>
+        <translation>Bố cục, bản ghi, group, schema, người dùng, ACL và cài đặt sẽ quay về như trước, và cluster đang chạy sẽ khởi động lại. Trạng thái hiện tại được lưu thành một snapshot trước đó.</translation>
     </message>
     <message>
         <source>These clients are connected: %1. Restart them afterwards, because their positions will be ahead of the logs.</source>
@@ -30571,15 +30571,15 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Snapshots of %1</source>
-        <translation>Bản chụp của %1</translation>
+        <translation>Snapshot của %1</translation>
     </message>
     <message>
         <source>A snapshot has the layout, records, groups, schemas, users, ACLs and settings of one instant.</source>
-        <translation>Bản chụp giữ bố cục, bản ghi, group, schema, người dùng, ACL và cài đặt tại một thời điểm.</translation>
+        <translation>Snapshot giữ bố cục, bản ghi, group, schema, người dùng, ACL và cài đặt tại một thời điểm.</translation>
     </message>
     <message>
         <source>Snapshots</source>
-        <translation>Bản chụp</translation>
+        <translation>Snapshot</translation>
     </message>
     <message>
         <source>Name</source>
@@ -30595,7 +30595,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Take snapshot</source>
-        <translation>Tạo bản chụp</translation>
+        <translation>Tạo snapshot</translation>
     </message>
     <message>
         <source>Name (optional)</source>
@@ -30603,7 +30603,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>No snapshots yet</source>
-        <translation>Chưa có bản chụp nào</translation>
+        <translation>Chưa có snapshot nào</translation>
     </message>
     <message>
         <source>Restore…</source>
@@ -30623,11 +30623,11 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Saved the snapshot %1.</source>
-        <translation>Đã lưu bản chụp %1.</translation>
+        <translation>Đã lưu snapshot %1.</translation>
     </message>
     <message>
         <source>Restore the snapshot %1?</source>
-        <translation>Khôi phục bản chụp %1?</translation>
+        <translation>Khôi phục snapshot %1?</translation>
     </message>
     <message>
         <source>Restore</source>
@@ -30643,7 +30643,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Export the snapshot %1</source>
-        <translation>Xuất bản chụp %1</translation>
+        <translation>Xuất snapshot %1</translation>
     </message>
     <message>
         <source>Whoever has the file can read all records, unless the cluster is encrypted.</source>
@@ -30667,11 +30667,11 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Snapshots (*%1)</source>
-        <translation>Bản chụp (*%1)</translation>
+        <translation>Snapshot (*%1)</translation>
     </message>
     <message>
         <source>Delete the snapshot %1?</source>
-        <translation>Xóa bản chụp %1?</translation>
+        <translation>Xóa snapshot %1?</translation>
     </message>
     <message>
         <source>This cannot be undone.</source>
@@ -30687,15 +30687,15 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Deleted the snapshot %1.</source>
-        <translation>Đã xóa bản chụp %1.</translation>
+        <translation>Đã xóa snapshot %1.</translation>
     </message>
     <message>
         <source>Snapshots…</source>
-        <translation>Bản chụp…</translation>
+        <translation>Snapshot…</translation>
     </message>
     <message>
         <source>Open the snapshot %1</source>
-        <translation>Mở bản chụp %1</translation>
+        <translation>Mở snapshot %1</translation>
     </message>
     <message>
         <source>It becomes a new cluster in %1.</source>
@@ -34433,7 +34433,7 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
     <message>
         <source>Cluster documents and snapshots (*.riparium *.yaml *.yml *.json *.riparium-snapshot)</source>
-        <translation>Tài liệu cluster và bản chụp (*.riparium *.yaml *.yml *.json *.riparium-snapshot)</translation>
+        <translation>Tài liệu cluster và snapshot (*.riparium *.yaml *.yml *.json *.riparium-snapshot)</translation>
     </message>
 </context>
 <context>
