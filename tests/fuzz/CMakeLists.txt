@@ -21,9 +21,9 @@ target_include_directories(riparium_client_fuzz PUBLIC "${CMAKE_SOURCE_DIR}/test
 target_link_libraries(riparium_client_fuzz PUBLIC riparium_client)
 riparium_batches(riparium_client_fuzz 36 standard)
 
-add_library(riparium_files_fuzz STATIC files_fuzz.cpp files_fuzz.h)
+add_library(riparium_files_fuzz STATIC data_fuzz.cpp data_fuzz.h files_fuzz.cpp files_fuzz.h)
 target_include_directories(riparium_files_fuzz PUBLIC "${CMAKE_SOURCE_DIR}/tests")
-target_link_libraries(riparium_files_fuzz PUBLIC riparium_containers riparium_planner riparium_scenarios_api)
+target_link_libraries(riparium_files_fuzz PUBLIC riparium_containers riparium_planner riparium_profile riparium_scenarios_api)
 
 riparium_tests(LABEL unit LINKS riparium_fuzz riparium_aws_fuzz riparium_client_fuzz riparium_files_fuzz riparium_test_support)
 
@@ -52,6 +52,11 @@ if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
     riparium_fuzzer(plan_fuzz read_plan_file riparium_files_fuzz)
     riparium_fuzzer(container_fuzz read_container_settings riparium_files_fuzz)
     riparium_fuzzer(document_fuzz read_cluster_file riparium_files_fuzz)
+    riparium_fuzzer(record_file_fuzz read_record_file riparium_files_fuzz)
+    riparium_fuzzer(profile_fuzz profile_records riparium_files_fuzz)
+    riparium_fuzzer(properties_fuzz read_client_properties riparium_files_fuzz)
+    riparium_fuzzer(changes_fuzz read_change_log riparium_files_fuzz)
+    riparium_fuzzer(snapshot_fuzz import_snapshot riparium_files_fuzz)
 endif()
 
 # Five minutes of each fuzzer under sanitizers, built on its own with clang.

@@ -3,6 +3,7 @@
 
 #include "fuzz/aws_fuzz.h"
 #include "fuzz/client_fuzz.h"
+#include "fuzz/data_fuzz.h"
 #include "fuzz/decoder_fuzz.h"
 #include "fuzz/files_fuzz.h"
 #include "fuzz/formats_fuzz.h"
