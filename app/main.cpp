@@ -1,6 +1,7 @@
 // Entry point of the desktop program. Connects the UI to the engine's documents and embedded clusters.
 
 #include "app/account.h"
+#include "app/browser_mode.h"
 #include "app/contexts.h"
 #include "app/crash_report.h"
 #include "app/event_loop_gap.h"
@@ -168,6 +169,7 @@ int main(int argc, char** argv) {
 
     ui::style::startLanguage();
     ui::style::Theme::instance().start(app);
+    app::adaptToBrowser(&app);
 
     ui::SessionFactory sessions = app::engineSessions();
     sessions.migration = app::engineMigration();

@@ -1,6 +1,7 @@
 #include "app/sessions.h"
 
 #include "app/account.h"
+#include "app/published_ports.h"
 #include "platform/descriptor.h"
 #include "platform/process.h"
 #include "platform/sockets.h"
@@ -49,6 +50,7 @@ std::unique_ptr<api::Session> makeSession(const api::ClusterLayout& layout, cons
     options.default_port = local::DefaultPortPolicy::if_unowned;
     if (!dataDir.isEmpty()) options.data_dir = pathOf(dataDir);
     if (document != dataDir) options.document = pathOf(document);
+    publishToHost(options);
     return std::make_unique<local::EmbeddedCluster>(layout, std::move(options));
 }
 

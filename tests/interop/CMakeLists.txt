@@ -23,7 +23,7 @@ set(plugin_tests connect_catalogue_slow connect_own_plugins_slow connect_extensi
 set(online_tests ${plugin_tests} apicurio_slow karapace_slow test_libraries_slow
                  avro_slow components_slow dead_letters_slow external_kafka_slow flink_spark_slow glue_slow msk_sdks
                  serializers_slow image_slow release_slow scenario_report_slow sql_clients_slow terraform_slow tiered_differential_slow
-                 tiered_s3_slow wheel_slow pairs_slow compose_slow stack_tools_slow arm64_slow)
+                 tiered_s3_slow wheel_slow pairs_slow compose_slow browser_slow stack_tools_slow arm64_slow)
 # These act as another user, mount a disk, make network interfaces or listen on all addresses. The first list needs root for all
 # of its cases, and the second only for those with @needs_root (harness/root.py).
 set(root_tests ssh_host access container container_network network_access other_user)

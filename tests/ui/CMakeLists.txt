@@ -45,6 +45,7 @@ target_link_libraries(riparium_look PRIVATE riparium_ui riparium_ui_test_support
 
 # The window over the real engine.
 add_library(riparium_real_window STATIC "${CMAKE_SOURCE_DIR}/app/account.cpp" "${CMAKE_SOURCE_DIR}/app/sessions.cpp"
+            "${CMAKE_SOURCE_DIR}/app/published_ports.cpp"
             "${CMAKE_SOURCE_DIR}/app/migration.cpp" "${CMAKE_SOURCE_DIR}/app/cluster_copy.cpp" "${CMAKE_SOURCE_DIR}/app/background_task.cpp"
             "${CMAKE_SOURCE_DIR}/app/contexts.cpp" "${CMAKE_SOURCE_DIR}/tests/support/reference_window.cpp")
 target_include_directories(riparium_real_window PUBLIC "${CMAKE_SOURCE_DIR}/tests")

@@ -11,12 +11,15 @@
 #include "ui/core/help/guide_window.h"
 #include "ui/core/style/language.h"
 #include "ui/core/style/theme.h"
+#include "ui/core/widgets/table_card.h"
 #include "ui/shell/main_window.h"
+#include "ui/shell/snapshots_dialog.h"
 #include "ui/shell/standard_panes.h"
 
 #include <QApplication>
 #include <QContextMenuEvent>
 #include <QLineEdit>
+#include <QListView>
 #include <QMenu>
 #include <QPainter>
 #include <QPushButton>
@@ -101,16 +104,17 @@ private slots:
              &TourTest::createCluster},
             {"2. Click **Load sample**. It creates the topic `orders` and starts a producer and a consumer.",
              &TourTest::loadSample},
-            {"3. Right-click AZ b and choose **Cut off**. Its broker is fenced, the leaders move, and writes "
+            {"3. Choose **Cluster → Take snapshot**, and click **Close**.", &TourTest::takeSnapshot},
+            {"4. Right-click AZ b and choose **Cut off**. Its broker is fenced, the leaders move, and writes "
              "continue.",
              &TourTest::cutOffAz},
-            {"4. Press Ctrl+Shift+R to undo the fault, and watch the replicas catch up.",
+            {"5. Press Ctrl+Shift+R to undo the fault, and watch the replicas catch up.",
              &TourTest::undoFault},
-            {"5. Drag the time axis under the canvas to [replay the "
+            {"6. Drag the time axis under the canvas to [replay the "
              "failover](resources/guide/faults.md#replay-a-failover).",
              &TourTest::replayFailover},
-            {"6. Press Ctrl+K to find any page, action or topic, and F1 for help on the current page.",
-             &TourTest::findAndGetHelp}};
+            {"7. Press Ctrl+K to find any page, action or topic, such as `orders`. Its fields are listed beside its records. F1 explains each page.", &TourTest::findAndGetHelp},
+            {"8. Choose **Cluster → Snapshots…**, click **Restore…** and confirm. The cluster is back at step 3.", &TourTest::restoreSnapshot}};
 
         QStringList written = readTourSteps();
         QCOMPARE(written.size(), std::ssize(steps));
@@ -142,6 +146,14 @@ private:
         expectTraffic();
         expectHealthy();
         QTRY_COMPARE(routesTo(broker_of_az_b), 2);
+    }
+
+    void takeSnapshot() {
+        openClusterMenu();
+        chooseFromMenu(u"Take snapshot"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(findButton(u"Restore…"_s), tour_timeout_ms);
+        recorder_->hold(4);
+        click(u"Close"_s);
     }
 
     void cutOffAz() {
@@ -212,17 +224,41 @@ private:
 
         findAndRun(u"Create topic"_s);
         QTRY_VERIFY(QApplication::activeModalWidget());
-        recorder_->hold(3);
         QTest::keyClick(QApplication::activeModalWidget(), Qt::Key_Escape);
 
         findAndRun(u"orders"_s);
         QCOMPARE(window_->navigator().current().path.value(0), u"orders"_s);
-        recorder_->hold();
+        const auto* fields = window_->findChild<ui::FieldsPanel*>()->findChild<QListView*>();
+        QTRY_COMPARE_GT_WITH_TIMEOUT(fields->model()->rowCount(), 4, tour_timeout_ms);
+        QVERIFY(fields->isVisible());
+        recorder_->hold(10);
 
         press(Qt::Key_F1);
-        const auto* guide = window_->findChild<ui::GuideWindow*>();
+        auto* guide = window_->findChild<ui::GuideWindow*>();
         QVERIFY(guide);
         VERIFY_ENDS_WITH(guide->current().file, u"records.md"_s);
+        recorder_->hold(3);
+        guide->close();
+    }
+
+    void restoreSnapshot() {
+        const auto recordCount = [this] {
+            const auto topic = rows().topics.find({"orders"});
+            return topic == rows().topics.end() ? INT64_MAX : topic->second.records;
+        };
+        const std::int64_t before = recordCount();
+
+        openClusterMenu();
+        chooseFromMenu(u"Snapshots…"_s);
+        for (const QString& label : {u"Restore…"_s, u"Restore"_s}) {
+            recorder_->hold(4);
+            click(label);
+        }
+
+        const auto* snapshots = window_->findChild<ui::SnapshotsDialog*>()->findChild<ui::TableCard*>();
+        QTRY_COMPARE_WITH_TIMEOUT(snapshots->count(), 2, tour_timeout_ms);
+        QTRY_COMPARE_LT_WITH_TIMEOUT(recordCount(), before, tour_timeout_ms);
+        expectHealthy();
     }
 
     // ---- The reader's input
@@ -253,6 +289,11 @@ private:
         QApplication::processEvents();
         window->activateWindow();
         QTRY_COMPARE_WITH_TIMEOUT(QApplication::activeWindow(), window, tour_timeout_ms);
+    }
+
+    void openClusterMenu() {
+        activate(&*window_);
+        window_->findChild<QMenu*>(u"menu.cluster"_s)->popup(window_->mapToGlobal(QPoint(170, 28)));
     }
 
     void chooseFromMenu(const QString& label) {
@@ -322,3 +363,4 @@ private:
 
 RIPARIUM_TEST(TourTest)
 #include "tour_test.moc"
+#include "ui/topics/records/fields/fields_panel.h"

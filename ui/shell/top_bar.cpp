@@ -1,5 +1,6 @@
 #include "ui/shell/top_bar.h"
 
+#include "ui/core/client_config/host_ports.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/icons.h"
 
@@ -24,8 +25,10 @@ TopBar::TopBar(QWidget& tabs, QWidget* parent) : QFrame(parent) {
     copyButton_->setToolTip(copyButton_->accessibleName());
     connect(copyButton_, &QToolButton::clicked, this, [this] {
         cluster_->run(u"cluster.copyBootstrap"_s);
-        QToolTip::showText(copyButton_->mapToGlobal(copyButton_->rect().bottomLeft()),
-                           tr("Copied %1").arg(qt(cluster_->bridge().cluster().bootstrap)));
+
+        const api::ClusterRow& row = cluster_->bridge().cluster();
+        const QString text = tr("Copied %1").arg(bootstrapForApplications(row)) + u'\n' + missingPortsWarning(row);
+        QToolTip::showText(copyButton_->mapToGlobal(copyButton_->rect().bottomLeft()), text.trimmed());
     });
 
     paletteButton_ = makeButton({}, "goTo", this, [this] { emit paletteClicked(); });

@@ -22,6 +22,10 @@ bool registry_needs_password(const api::ListenerPlan& plan) {
     return !plan.allows_unauthenticated() && !accepts_only_certificates(plan);
 }
 
+std::uint16_t published_port(const local::EmbeddedOptions& options) {
+    return options.published_registry_port != 0 ? options.published_registry_port : default_port;
+}
+
 } // namespace
 
 void SchemaRegistryService::register_commands(router::CommandRouter& router) {
@@ -276,7 +280,7 @@ void SchemaRegistryService::follow_container_addresses() {
         for (const std::string& address : access_.container->addresses()) addresses.insert(address);
 
     for (const std::string& address : addresses) {
-        const net::Endpoint endpoint(address, default_port);
+        const net::Endpoint endpoint(address, published_port(cluster_.options));
         if (std::ranges::count(listeners_, endpoint, &Listener::requested) > 0) continue;
         if (const auto opened = listen(endpoint); !opened) listener_problem_ = opened.error().detail;
     }
@@ -342,7 +346,7 @@ void SchemaRegistryService::update_row() {
         row.other_urls.push_back(fmt::format(
             "{}://{}:{}", access_.tls ? "https" : "http",
             cluster_.options.published.front().advertised.host_of(cluster_.plan.brokers.front().id.value),
-            default_port));
+            published_port(cluster_.options)));
     }
 
     row.authentication = access_.users ? api::Authentication::password : api::Authentication::none;

@@ -48,6 +48,8 @@ struct EmbeddedOptions {
     DefaultPortPolicy default_port = DefaultPortPolicy::if_chosen;
     /// They replace the listeners of ListenerPlan::reach.
     std::vector<PublishedListener> published{};
+    /// The port of the schema registry on the addresses of `published`. 0 selects the usual one.
+    std::uint16_t published_registry_port = 0;
     /// The ID of a new cluster. The start fails if the data folder has another.
     std::optional<base::Uuid> cluster_id{};
     /// Whether the caller applies the document's `iam` section. If not, that section fails the start.

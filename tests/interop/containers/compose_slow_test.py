@@ -5,22 +5,18 @@ import re
 import time
 import unittest
 
-from harness import containers, registries
-from harness.containers import docker, logs, run
+from harness import containers
+from harness.containers import compose_program, docker, logs, run
 from harness.image_case import IMAGE, Case, archive, ctl_in, main, read, wait_until_healthy
 from harness.server import ROOT
 from harness.waiting import until
 
-COMPOSE, COMPOSE_FILES = 'docker-compose=5.5.1', ROOT / 'tests/interop/containers/compose'
+COMPOSE_FILES = ROOT / 'tests/interop/containers/compose'
 
 
 def setUpModule():
     unittest.enterModuleContext(containers.docker_engine())
     docker('load', '--input', archive('riparium'))
-
-
-def compose_program():
-    return next(file for file in registries.conda(COMPOSE).rglob('docker-compose') if file.is_file())
 
 
 def compose_up(project, text, folder=COMPOSE_FILES):

@@ -9,6 +9,7 @@ import subprocess
 import sys
 import threading
 
+from harness import registries
 from harness.server import Folder
 from harness.waiting import until
 
@@ -44,6 +45,11 @@ def podman(*words, **options):
 
 def docker(*words, **options):
     return run('docker', *words, **options)
+
+
+def compose_program():
+    folder = registries.conda('docker-compose=5.5.1')
+    return next(file for file in folder.rglob('docker-compose') if file.is_file())
 
 
 def engine_cli():

@@ -4,6 +4,7 @@
 #include "ui/cluster/canvas_page/home_page.h"
 #include "ui/core/client_config/connect_dialog.h"
 #include "ui/core/client_config/default_port.h"
+#include "ui/core/client_config/host_ports.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/panes/pane_registry.h"
@@ -38,7 +39,7 @@ QString noAddressReason(const ClusterContext* cluster) {
 }
 
 void copyBootstrapServers(ClusterContext* cluster, QWidget*) {
-    QGuiApplication::clipboard()->setText(QString::fromStdString(cluster->bridge().cluster().bootstrap));
+    QGuiApplication::clipboard()->setText(bootstrapForApplications(cluster->bridge().cluster()));
 }
 
 void addBarMeasureActions(PaneRegistry& registry) {

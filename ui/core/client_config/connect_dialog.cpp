@@ -6,6 +6,7 @@
 #include "api/rows/schema_registry_row.h"
 #include "ui/core/client_config/connect_snippets.h"
 #include "ui/core/client_config/default_port.h"
+#include "ui/core/client_config/host_ports.h"
 #include "ui/core/editors/copy_field.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
@@ -385,7 +386,9 @@ void ConnectDialog::refresh() {
     enableUnless(fromOutside_, reached ? QString()
                                        : tr("This listener is reachable only from this machine. Change that "
                                             "under Security, Listeners."));
-    fromOutsideNote_->setText(reached ? QString() : fromOutside_->toolTip());
+    const QString missingPorts = missingPortsWarning(bridge.cluster());
+    fromOutsideNote_->setText(reached || !missingPorts.isEmpty() ? missingPorts : fromOutside_->toolTip());
+    style::setTone(fromOutsideNote_, missingPorts.isEmpty() ? style::Tone::muted : style::Tone::warning);
 
     servers_->setText(bootstrap());
     registryUrl_->setText(qt(registryBeside(bootstrap(), bridge.cluster()).url));

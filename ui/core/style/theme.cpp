@@ -121,6 +121,11 @@ void Theme::setMode(Mode mode) {
     apply();
 }
 
+void Theme::setSystemDark(bool dark) {
+    platformDark_ = dark;
+    apply();
+}
+
 bool Theme::systemIsDark() const {
 #if QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)
     const auto scheme = QGuiApplication::styleHints()->colorScheme();

@@ -22,6 +22,8 @@ public:
     void start(QApplication& app, const QString& family = {});
     Mode mode() const { return mode_; }
     void setMode(Mode mode);
+    /// For a platform that does not tell Qt when its color scheme changes.
+    void setSystemDark(bool dark);
 
 signals:
     /// The colors changed. Anything that caches them must repaint.

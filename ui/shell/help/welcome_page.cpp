@@ -1,6 +1,7 @@
 #include "ui/shell/help/welcome_page.h"
 
 #include "ui/core/bridge/clock.h"
+#include "ui/core/client_config/host_ports.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/widgets/painting.h"
@@ -127,6 +128,7 @@ WelcomePage::WelcomePage(RecentClusters& recent, std::function<QString(const QSt
     column->addWidget(caption_);
     column->addWidget(list_);
     column->addWidget(hint);
+    hint->setHidden(isInBrowser());
     column->addLayout(sections_ = new QVBoxLayout);
     column->addStretch(3);
 
