@@ -1,7 +1,6 @@
 // Entry point of the desktop program. Connects the UI to the engine's documents and embedded clusters.
 
 #include "app/account.h"
-#include "app/browser_mode.h"
 #include "app/contexts.h"
 #include "app/crash_report.h"
 #include "app/event_loop_gap.h"
@@ -23,6 +22,7 @@
 #include "ui/core/settings/setting.h"
 #include "ui/core/style/language.h"
 #include "ui/core/style/theme.h"
+#include "ui/shell/browser_mode.h"
 #include "ui/shell/help/crash_notice.h"
 #include "ui/shell/help/damaged_settings.h"
 #include "ui/shell/main_window.h"
@@ -169,7 +169,7 @@ int main(int argc, char** argv) {
 
     ui::style::startLanguage();
     ui::style::Theme::instance().start(app);
-    app::adaptToBrowser(&app);
+    ui::adaptToBrowser(&app);
 
     ui::SessionFactory sessions = app::engineSessions();
     sessions.migration = app::engineMigration();

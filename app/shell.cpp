@@ -1,8 +1,8 @@
 #include "app/shell.h"
 
-#include "app/browser_mode.h"
 #include "ui/core/style/language.h"
 #include "ui/shell/background.h"
+#include "ui/shell/browser_mode.h"
 #include "ui/shell/standard_panes.h"
 
 #include <QDBusConnection>
@@ -38,7 +38,7 @@ Shell::Shell(ui::SessionFactory sessions) {
 }
 
 void Shell::show(std::unique_ptr<ui::MainWindow> window) {
-    fillBrowserPage(*window);
+    ui::fillBrowserPage(*window);
     window->windows()
         .showOpenWindows(); // Show them first, because closing the last window quits the program.
 

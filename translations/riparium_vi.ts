@@ -11012,6 +11012,21 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
+    <name>ui::BrowserLinks</name>
+    <message>
+        <source>Copied to the clipboard</source>
+        <translation>Đã chép vào bộ nhớ tạm</translation>
+    </message>
+    <message>
+        <source>%1 is in the container.</source>
+        <translation>%1 nằm trong container.</translation>
+    </message>
+    <message>
+        <source>Open %1 in another tab.</source>
+        <translation>Hãy mở %1 trong một tab khác.</translation>
+    </message>
+</context>
+<context>
     <name>ui::CanvasActions</name>
     <message>
         <source>Go live to make changes</source>
@@ -18753,6 +18768,17 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Copy the bootstrap servers</source>
         <translation>Sao chép bootstrap server</translation>
+    </message>
+</context>
+<context>
+    <name>ui::HostPorts</name>
+    <message>
+        <source>Applications on your computer cannot reach this cluster. Only the first three that are open in the window have published ports.</source>
+        <translation>Ứng dụng trên máy của bạn không kết nối được tới cluster này. Chỉ ba cluster đầu tiên đang mở trong cửa sổ có cổng được công bố.</translation>
+    </message>
+    <message>
+        <source>Applications on your computer cannot reach broker %1. Start the container with a higher RIPARIUM_LAST_BROKER.</source>
+        <translation>Ứng dụng trên máy của bạn không kết nối được tới broker %1. Hãy khởi động container với RIPARIUM_LAST_BROKER lớn hơn.</translation>
     </message>
 </context>
 <context>

@@ -1,4 +1,4 @@
-#include "app/browser_mode.h"
+#include "ui/shell/browser_mode.h"
 
 #include "ui/core/client_config/host_ports.h"
 #include "ui/core/panes/dialogs.h"
@@ -15,7 +15,7 @@
 #include <QWidget>
 #include <QWindow>
 
-namespace app {
+namespace ui {
 
 using namespace Qt::StringLiterals;
 
@@ -29,7 +29,7 @@ public slots:
     static void offer(const QUrl& url) {
         const QString place = url.toString(QUrl::PreferLocalFile);
         QGuiApplication::clipboard()->setText(place);
-        ui::showMessageBox(QApplication::activeWindow(), tr("Copied to the clipboard"),
+        showMessageBox(QApplication::activeWindow(), tr("Copied to the clipboard"),
                            url.isLocalFile() ? tr("%1 is in the container.").arg(place)
                                              : tr("Open %1 in another tab.").arg(place));
     }
@@ -56,10 +56,10 @@ void rescaleWindows() {
 } // namespace
 
 void adaptToBrowser(QObject* owner) {
-    if (!ui::isInBrowser()) return;
+    if (!isInBrowser()) return;
 
     const auto followBrowser = [] {
-        ui::style::Theme::instance().setSystemDark(QFile::exists(browserFolder() + u"/dark"_s));
+        style::Theme::instance().setSystemDark(QFile::exists(browserFolder() + u"/dark"_s));
     };
     auto* watcher = new QFileSystemWatcher({browserFolder()}, owner);
     QObject::connect(watcher, &QFileSystemWatcher::directoryChanged, owner, followBrowser);
@@ -77,9 +77,9 @@ void adaptToBrowser(QObject* owner) {
 
 void fillBrowserPage(QWidget& window) {
     // The window manager of the image removes the frame of this window, and keeps it behind the others.
-    if (ui::isInBrowser()) window.setWindowRole(u"page"_s);
+    if (isInBrowser()) window.setWindowRole(u"page"_s);
 }
 
-} // namespace app
+} // namespace ui
 
 #include "browser_mode.moc"

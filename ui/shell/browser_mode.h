@@ -5,7 +5,7 @@
 class QObject;
 class QWidget;
 
-namespace app {
+namespace ui {
 
 /// Follows the browser's dark mode and pixel density, and handles links, which nothing in the container could open.
 /// REQUIRES: the theme has started.
@@ -14,4 +14,4 @@ void adaptToBrowser(QObject* owner);
 /// Call it before the first window is shown.
 void fillBrowserPage(QWidget& window);
 
-} // namespace app
+} // namespace ui
