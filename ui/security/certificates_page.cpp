@@ -1,6 +1,7 @@
 #include "ui/security/certificates_page.h"
 
 #include "ui/core/bridge/clock.h"
+#include "ui/core/client_config/host_ports.h"
 #include "ui/core/editors/copy_field.h"
 #include "ui/core/panes/dialog_frame.h"
 #include "ui/core/panes/page_parts.h"
@@ -246,7 +247,7 @@ void CertificatesPage::promptCertificate(const std::optional<api::Certificate>& 
 
     const QSpinBox* days = form.addNumber(tr("Valid for"), {1, 3650}, 365, tr(" days"));
     QLineEdit* folder = form.addPath(tr("Folder"), FormLayout::Path::folder,
-                                     QDir::home().filePath(cluster_.name() + u"-client"_s));
+                                     (isInBrowser() ? QDir::current() : QDir::home()).filePath(cluster_.name() + u"-client"_s));
     form.addRule(folder, [folder] {
         return QDir::isAbsolutePath(expandUserPath(folder->text())) ? QString() : tr("Choose a folder.");
     });
