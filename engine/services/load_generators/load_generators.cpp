@@ -112,14 +112,15 @@ bool LoadGenerators::are_idle() const {
 }
 
 /// Returns `wanted`, with the first free number appended if needed.
-std::string LoadGenerators::unique_name(const std::string& wanted, bool numbered) const {
-    const auto taken = [this](const std::string& name) {
+bool LoadGenerators::has_name(const std::string& name) const {
         return std::ranges::any_of(generators_,
                                    [&](const auto& one) { return one.second->row.name == name; });
-    };
-    if (!numbered && !taken(wanted) && !taken(wanted + "-1")) return wanted;
+}
+
+std::string LoadGenerators::unique_name(const std::string& wanted, bool numbered) const {
+    if (!numbered && !has_name(wanted) && !has_name(wanted + "-1")) return wanted;
     for (int number = numbered ? 1 : 2;; ++number)
-        if (std::string name = fmt::format("{}-{}", wanted, number); !taken(name)) return name;
+        if (std::string name = fmt::format("{}-{}", wanted, number); !has_name(name)) return name;
 }
 
 base::Result<> LoadGenerators::start(const api::StartLoadGenerators& command,

@@ -51,6 +51,8 @@ public:
     void resume() { set_suspended(false); }
     /// Whether no generator has a client.
     bool are_idle() const;
+    /// A generator's name is also its client ID.
+    bool has_name(const std::string& name) const;
 
 private:
     struct LoadGenerator;

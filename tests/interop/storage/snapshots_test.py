@@ -156,6 +156,12 @@ class Snapshots(unittest.TestCase):
             self.assertNotIn('were lost', server.ctl('status'))
             self.assertNotIn('records_lost', server.ctl('cluster', 'events'))
 
+    def test_a_restore_does_not_ask_to_restart_a_load_generator(self):
+        server = self.export_orders()
+        server.ctl('workload', 'produce', 'orders', '--name', 'steady')
+        until(lambda: 'steady' in server.ctl('client', 'list'), 'the generator is connected')
+        self.assertNotIn('steady', self.snapshot('restore', 'good', code=1))
+
     def test_a_restore_does_not_apply_the_cluster_file_again(self):
         document = self.folder / 'shop.yaml'
         document.write_text('name: shop\npreset: single\ntopics:\n  - name: declared\n    partitions: 1\n')

@@ -16,6 +16,7 @@ public:
     void on_stopped() override { load_generators_.clear_target(); }
     void on_brokers_changed() override { update_client_config(); }
 
+    bool has_generator(const std::string& name) const { return load_generators_.has_name(name); }
     /// Kills all load generators without waiting for them.
     void kill_all() { load_generators_.kill_all(); }
 
