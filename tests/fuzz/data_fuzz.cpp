@@ -97,7 +97,8 @@ void profile_records(const std::uint8_t* data, std::size_t size) {
 
     using enum profile::Measure::Kind;
     profile::Query query{.wants_fields = true, .split_by = "$.a"};
-    query.summary = {.by = {"$.a", "day"}, .measures = {{sum, "$.n"}, {mean, "$.n"}, {max, "$.n"}, {distinct, "$.n"}}};
+    query.summary = {.by = {"$.a", "day"},
+                     .measures = {{sum, "$.n"}, {mean, "$.n"}, {max, "$.n"}, {distinct, "$.n"}}};
 
     const auto run = [](std::size_t count, const auto& task) {
         for (std::size_t index = 0; index < count; ++index) task(index);
@@ -133,7 +134,8 @@ void read_change_log(const std::uint8_t* data, std::size_t size) {
     const std::int64_t id = log.add({.action = "CreateTopics"});
     admin::ChangeLog again;
     again.load(folder.path());
-    RIPARIUM_ASSERT(id == 0 || (again.find(id) && again.find(id)->action == "CreateTopics"), "a change is lost");
+    RIPARIUM_ASSERT(id == 0 || (again.find(id) && again.find(id)->action == "CreateTopics"),
+                    "a change is lost");
 }
 
 void import_snapshot(const std::uint8_t* data, std::size_t size) {
@@ -145,7 +147,8 @@ void import_snapshot(const std::uint8_t* data, std::size_t size) {
     for (const std::string& entry : base::split(text, '\f')) {
         const std::size_t end = entry.find('\n');
         if (end == std::string::npos || entries.size() == 32) break;
-        entries.emplace_back(entry.substr(0, end), sources.write(std::to_string(entries.size()), entry.substr(end + 1)));
+        entries.emplace_back(entry.substr(0, end),
+                             sources.write(std::to_string(entries.size()), entry.substr(end + 1)));
     }
 
     try {

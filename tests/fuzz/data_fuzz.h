@@ -16,7 +16,8 @@ void read_client_properties(const std::uint8_t* data, std::size_t size);
 /// The input is a changes.jsonl, which must still take a change.
 void read_change_log(const std::uint8_t* data, std::size_t size);
 /// Form feeds separate the entries of a snapshot file, each a line with its path and then its content. The
-/// input is also tried as the file itself. An import writes only into its folder, and a failed one leaves nothing.
+/// input is also tried as the file itself. An import writes only into its folder, and a failed one leaves
+/// nothing.
 void import_snapshot(const std::uint8_t* data, std::size_t size);
 
 } // namespace fuzz

@@ -53,10 +53,16 @@ private slots:
     void mutated_cluster_files_keep_the_invariants() {
         mutate_seeds("document_fuzz", fuzz::read_cluster_file, 100);
     }
-    void mutated_record_files_keep_the_invariants() { mutate_seeds("record_file_fuzz", fuzz::read_record_file, 200); }
+    void mutated_record_files_keep_the_invariants() {
+        mutate_seeds("record_file_fuzz", fuzz::read_record_file, 200);
+    }
     void mutated_records_keep_the_invariants() { mutate_seeds("profile_fuzz", fuzz::profile_records, 100); }
-    void mutated_client_properties_keep_the_invariants() { mutate_seeds("properties_fuzz", fuzz::read_client_properties); }
-    void mutated_change_logs_keep_the_invariants() { mutate_seeds("changes_fuzz", fuzz::read_change_log, 200); }
+    void mutated_client_properties_keep_the_invariants() {
+        mutate_seeds("properties_fuzz", fuzz::read_client_properties);
+    }
+    void mutated_change_logs_keep_the_invariants() {
+        mutate_seeds("changes_fuzz", fuzz::read_change_log, 200);
+    }
     void mutated_snapshots_keep_the_invariants() { mutate_seeds("snapshot_fuzz", fuzz::import_snapshot, 10); }
     void mutated_remote_log_metadata_keeps_the_invariants() {
         mutate_seeds("tiering_fuzz", fuzz::replay_remote_log_metadata);

@@ -113,8 +113,12 @@ private slots:
             {"6. Drag the time axis under the canvas to [replay the "
              "failover](resources/guide/faults.md#replay-a-failover).",
              &TourTest::replayFailover},
-            {"7. Press Ctrl+K to find any page, action or topic, such as `orders`. Its fields are listed beside its records. F1 explains each page.", &TourTest::findAndGetHelp},
-            {"8. Choose **Cluster → Snapshots…**, click **Restore…** and confirm. The cluster is back at step 3.", &TourTest::restoreSnapshot}};
+            {"7. Press Ctrl+K to find any page, action or topic, such as `orders`. Its fields are listed "
+             "beside its records. F1 explains each page.",
+             &TourTest::findAndGetHelp},
+            {"8. Choose **Cluster → Snapshots…**, click **Restore…** and confirm. The cluster is back at "
+             "step 3.",
+             &TourTest::restoreSnapshot}};
 
         QStringList written = readTourSteps();
         QCOMPARE(written.size(), std::ssize(steps));

@@ -246,8 +246,9 @@ void CertificatesPage::promptCertificate(const std::optional<api::Certificate>& 
     };
 
     const QSpinBox* days = form.addNumber(tr("Valid for"), {1, 3650}, 365, tr(" days"));
-    QLineEdit* folder = form.addPath(tr("Folder"), FormLayout::Path::folder,
-                                     (isInBrowser() ? QDir::current() : QDir::home()).filePath(cluster_.name() + u"-client"_s));
+    QLineEdit* folder = form.addPath(
+        tr("Folder"), FormLayout::Path::folder,
+        (isInBrowser() ? QDir::current() : QDir::home()).filePath(cluster_.name() + u"-client"_s));
     form.addRule(folder, [folder] {
         return QDir::isAbsolutePath(expandUserPath(folder->text())) ? QString() : tr("Choose a folder.");
     });

@@ -30,8 +30,8 @@ public slots:
         const QString place = url.toString(QUrl::PreferLocalFile);
         QGuiApplication::clipboard()->setText(place);
         showMessageBox(QApplication::activeWindow(), tr("Copied to the clipboard"),
-                           url.isLocalFile() ? tr("%1 is in the container.").arg(place)
-                                             : tr("Open %1 in another tab.").arg(place));
+                       url.isLocalFile() ? tr("%1 is in the container.").arg(place)
+                                         : tr("Open %1 in another tab.").arg(place));
     }
 };
 
@@ -66,7 +66,8 @@ void adaptToBrowser(QObject* owner) {
     followBrowser();
 
     for (const QScreen* screen : QGuiApplication::screens()) {
-        QObject::connect(screen, &QScreen::logicalDotsPerInchChanged, owner, rescaleWindows, Qt::QueuedConnection);
+        QObject::connect(screen, &QScreen::logicalDotsPerInchChanged, owner, rescaleWindows,
+                         Qt::QueuedConnection);
         QObject::connect(screen, &QScreen::geometryChanged, owner, rescaleWindows, Qt::QueuedConnection);
     }
 

@@ -7,8 +7,8 @@ class QWidget;
 
 namespace ui {
 
-/// Follows the browser's dark mode and pixel density, and handles links, which nothing in the container could open.
-/// REQUIRES: the theme has started.
+/// Follows the browser's dark mode and pixel density, and handles links, which nothing in the container could
+/// open. REQUIRES: the theme has started.
 void adaptToBrowser(QObject* owner);
 
 /// Call it before the first window is shown.

@@ -27,7 +27,8 @@ TopBar::TopBar(QWidget& tabs, QWidget* parent) : QFrame(parent) {
         cluster_->run(u"cluster.copyBootstrap"_s);
 
         const api::ClusterRow& row = cluster_->bridge().cluster();
-        const QString text = tr("Copied %1").arg(bootstrapForApplications(row)) + u'\n' + missingPortsWarning(row);
+        const QString text =
+            tr("Copied %1").arg(bootstrapForApplications(row)) + u'\n' + missingPortsWarning(row);
         QToolTip::showText(copyButton_->mapToGlobal(copyButton_->rect().bottomLeft()), text.trimmed());
     });
 

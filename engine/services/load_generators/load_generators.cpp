@@ -111,12 +111,11 @@ bool LoadGenerators::are_idle() const {
     return std::ranges::all_of(generators_, [](const auto& one) { return one.second->is_idle.load(); });
 }
 
-/// Returns `wanted`, with the first free number appended if needed.
 bool LoadGenerators::has_name(const std::string& name) const {
-        return std::ranges::any_of(generators_,
-                                   [&](const auto& one) { return one.second->row.name == name; });
+    return std::ranges::any_of(generators_, [&](const auto& one) { return one.second->row.name == name; });
 }
 
+/// Returns `wanted`, with the first free number appended if needed.
 std::string LoadGenerators::unique_name(const std::string& wanted, bool numbered) const {
     if (!numbered && !has_name(wanted) && !has_name(wanted + "-1")) return wanted;
     for (int number = numbered ? 1 : 2;; ++number)

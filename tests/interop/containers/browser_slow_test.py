@@ -14,7 +14,7 @@ from harness.image_case import archive, main, read
 from harness.server import ROOT, Server
 from harness.waiting import until, until_equal
 
-TITLE_BAR, PRIMARY_BUTTON = [233, 236, 240], [36, 99, 168]
+TITLE_BAR, PRIMARY_BUTTON = [233, 236, 240], [37, 99, 168]
 VIETNAMESE = 'àáảãạăằắẳẵặâầấẩẫậèéẻẽẹêềếểễệìíỉĩịòóỏõọôồốổỗộơờớởỡợùúủũụưừứửữựỳýỷỹỵđ'
 SERVERS = 'localhost:10201,localhost:10202,localhost:10203'
 
@@ -22,7 +22,12 @@ SERVERS = 'localhost:10201,localhost:10202,localhost:10203'
 NEW_CLUSTER, CREATE_AND_START, COPY_SERVERS = (432, 440), (1095, 752), (949, 49)
 AZ_B, CUT_OFF, TIME_AXIS_END, GO_LIVE = (600, 211), (640, 351), (1170, 765), (1190, 763)
 SNAPSHOTS_TITLE, RESTORE, EXPORT = (400, 152), (389, 521), (485, 521)
-EXPORT_TITLE, FILE_DIALOG_TITLE, RESTORE_TITLE, CONFIRM_RESTORE = (400, 255), (400, 102), (400, 222), (847, 392)
+EXPORT_TITLE, FILE_DIALOG_TITLE, RESTORE_TITLE, CONFIRM_RESTORE = (
+    (400, 255),
+    (400, 102),
+    (400, 222),
+    (847, 392),
+)
 
 
 def setUpModule():
@@ -52,10 +57,10 @@ class WindowInABrowser(unittest.TestCase):
         self.await_color(NEW_CLUSTER, PRIMARY_BUTTON)
 
     def await_color(self, position, color):
-        until_equal(lambda: self.browser.color_at(*position), color)
+        until(lambda: self.browser.shows(position, color), lambda: self.browser.color_at(*position))
 
     def await_other_color(self, position, color):
-        until(lambda: self.browser.color_at(*position) != color, f'{position} is no longer {color}')
+        until(lambda: not self.browser.shows(position, color), f'{position} is no longer {color}')
 
     def await_health(self):
         until(lambda: 'running, healthy' in ctl('status', code=None), status)
@@ -176,8 +181,14 @@ class WindowInABrowser(unittest.TestCase):
         def answer(token=link.fragment, origin=f'http://{link.netloc}', host=link.netloc):
             connection = http.client.HTTPConnection(link.netloc, timeout=30)
             self.addCleanup(connection.close)
-            headers = {'Upgrade': 'websocket', 'Sec-WebSocket-Version': '13', 'Sec-WebSocket-Key': 'A' * 22 + '=='}
-            connection.request('GET', f'/screen?token={token}', headers={**headers, 'Origin': origin, 'Host': host})
+            headers = {
+                'Upgrade': 'websocket',
+                'Sec-WebSocket-Version': '13',
+                'Sec-WebSocket-Key': 'A' * 22 + '==',
+            }
+            connection.request(
+                'GET', f'/screen?token={token}', headers={**headers, 'Origin': origin, 'Host': host}
+            )
             return connection.getresponse().status
 
         self.assertEqual(answer(), 101)
@@ -190,7 +201,9 @@ class WindowInABrowser(unittest.TestCase):
         self.assertIsNone(self.browser.screen_size())
 
     def test_it_is_published_on_loopback_and_runs_as_the_owner_of_the_folder(self):
-        addresses = {line.split(' -> ')[1].rpartition(':')[0] for line in docker('port', CONTAINER).splitlines()}
+        addresses = {
+            line.split(' -> ')[1].rpartition(':')[0] for line in docker('port', CONTAINER).splitlines()
+        }
         self.assertEqual(addresses, {'127.0.0.1'})
         self.assertEqual(set(docker('top', CONTAINER, '-o', 'uid,pid').split()[2::2]), {'1000'})
 

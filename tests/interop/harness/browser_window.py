@@ -1,5 +1,6 @@
 """The window of the desktop image: its container from compose.yaml, and headless Chromium, which shows it."""
 
+import math
 import os
 import re
 import shutil
@@ -42,7 +43,9 @@ class Browser:
             options.add_argument(option)
         self.driver = webdriver.Chrome(service=Service(shutil.which('chromedriver')), options=options)
         self.set_screen(1280, 800)
-        self.devtools('Browser.grantPermissions', permissions=['clipboardReadWrite', 'clipboardSanitizedWrite'])
+        self.devtools(
+            'Browser.grantPermissions', permissions=['clipboardReadWrite', 'clipboardSanitizedWrite']
+        )
 
     def devtools(self, command, **parameters):
         return self.driver.execute_cdp_cmd(command, parameters)
@@ -51,10 +54,18 @@ class Browser:
         return self.driver.execute_script(f'return {expression}')
 
     def set_screen(self, width, height, scale=1):
-        self.devtools('Emulation.setDeviceMetricsOverride', width=width, height=height, deviceScaleFactor=scale, mobile=False)
+        self.devtools(
+            'Emulation.setDeviceMetricsOverride',
+            width=width,
+            height=height,
+            deviceScaleFactor=scale,
+            mobile=False,
+        )
 
     def set_color_scheme(self, scheme):
-        self.devtools('Emulation.setEmulatedMedia', features=[{'name': 'prefers-color-scheme', 'value': scheme}])
+        self.devtools(
+            'Emulation.setEmulatedMedia', features=[{'name': 'prefers-color-scheme', 'value': scheme}]
+        )
 
     def open(self, link):
         self.driver.get('about:blank')
@@ -72,6 +83,10 @@ class Browser:
             f"""(c => c && c.width ? [...c.getContext('2d').getImageData({x} * devicePixelRatio, {y} * devicePixelRatio, 1, 1).data]
                 .slice(0, 3) : [0, 0, 0])(document.querySelector('canvas'))"""
         )
+
+    def shows(self, position, color):
+        """The picture is compressed, so its colors are not exact."""
+        return math.dist(self.color_at(*position), color) < 4
 
     def click(self, x, y, button=0):
         actions = ActionBuilder(self.driver, duration=0)

@@ -240,6 +240,26 @@ class Debian12(Debian13):
     suite, glibc = 'bookworm', (2, 36)
 
 
+class FromSource(unittest.TestCase):
+    def test_the_install_works_outside_the_clone_and_can_be_removed(self):
+        prefix = WORK / 'a home/.local'
+        run(ROOT / 'app/install', prefix)
+
+        entry = prefix / 'share/applications/org.riparium.Riparium.desktop'
+        self.assertIn(f'\nExec="{prefix}/bin/riparium" %f\n', entry.read_text())
+        self.assertNotIn(str(ROOT), run('ldd', *prefix.glob('bin/riparium*')))
+
+        environment = {'PATH': f'{prefix}/bin:/usr/bin', 'HOME': str(prefix.parent)}
+        script = 'riparium --version; echo hello | ripariumctl produce orders; ripariumctl consume orders'
+        printed = run(
+            'ripariumctl', 'run', '--topic', 'orders', '--', 'sh', '-ec', script, env=environment, cwd=WORK
+        )
+        self.assertRegex(printed, r'(?s)Riparium \d.*hello')
+
+        run('xargs', '-d', '\\n', 'rm', input=(prefix / 'share/riparium/installed.txt').read_text())
+        self.assertEqual([*prefix.glob('bin/*'), *prefix.glob('share/applications/*.desktop')], [])
+
+
 class Files(unittest.TestCase):
     def test_every_file_has_a_checksum(self):
         checked = re.findall(r'(.+): OK', run('sha256sum', '--check', 'SHA256SUMS', cwd=RELEASE))

@@ -29,7 +29,8 @@ QString bootstrapForApplications(const api::ClusterRow& cluster) {
 QString missingPortsWarning(const api::ClusterRow& cluster) {
     if (!isInBrowser() || cluster.bootstrap.empty()) return {};
     if (!api::has_published_ports(cluster.security)) {
-        return HostPorts::tr("Applications on your computer cannot reach this cluster. Only the first three that are open in the window have published ports.");
+        return HostPorts::tr("Applications on your computer cannot reach this cluster. Only the first three "
+                             "that are open in the window have published ports.");
     }
 
     const int last = qEnvironmentVariable("RIPARIUM_LAST_BROKER").toInt();

@@ -44,9 +44,9 @@ void SnapshotService::list(api::RequestId request_id) {
         if (const auto* response = described.get_if<api::ClientsResponse>()) {
             for (const api::Client& client : response->clients) {
                 const std::string& id = client.name.id;
-                const bool is_own = api::is_internal_client(id) || api::is_browsing_client(id) || workload_.has_generator(id);
-                if (client.connections > 0 && !is_own)
-                    connected.insert(id);
+                const bool is_own =
+                    api::is_internal_client(id) || api::is_browsing_client(id) || workload_.has_generator(id);
+                if (client.connections > 0 && !is_own) connected.insert(id);
             }
         }
 
