@@ -1,4 +1,4 @@
-"""browser.py: times the start of the desktop image and the answer to a click, in headless Chromium. It needs root.
+"""browser.py: times the start of the desktop image and the answer to a click. It needs root.
 
 RIPARIUM_RELEASE can name a folder with the image.
 """

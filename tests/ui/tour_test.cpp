@@ -15,6 +15,7 @@
 #include "ui/shell/main_window.h"
 #include "ui/shell/snapshots_dialog.h"
 #include "ui/shell/standard_panes.h"
+#include "ui/topics/records/fields/fields_panel.h"
 
 #include <QApplication>
 #include <QContextMenuEvent>
@@ -367,4 +368,3 @@ private:
 
 RIPARIUM_TEST(TourTest)
 #include "tour_test.moc"
-#include "ui/topics/records/fields/fields_panel.h"
