@@ -20,7 +20,7 @@ BUDGETS = {
     'topic list': (7, BROKERS),
     'topic describe wide': (7, BROKERS),
     'group list': (8, BROKERS),
-    'group describe group-0000': (10, BROKERS),
+    'group describe group-0000': (13, BROKERS),  # It also reads the next record, for its age.
     'dump': (4, 1),
     'acl list': (3, 1),
     'produce wide': (9, BROKERS),

@@ -63,7 +63,7 @@ Awaitable<void> read_timestamps_at(ClusterClient::State& state, net::Endpoint en
     constexpr int max_idle_requests = 16;
     constexpr std::int32_t min_partition_bytes = 4096, max_partition_bytes = 1 << 20;
 
-    const auto leader = co_await state.pooled_connection(state.record_connections, endpoint);
+    const auto leader = co_await state.record_connection(endpoint);
     if (!leader) co_return;
     const auto agreed = (*leader)->version_for(wire::FetchRequest::api);
     if (!agreed) co_return;
