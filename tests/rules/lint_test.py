@@ -117,6 +117,13 @@ class Lint(unittest.TestCase):
         for linter in 'ruff', 'javac', 'clang-tidy':
             self.assertIn(f'{linter}: passed, new files: 1', output)
 
+    def test_a_file_that_has_passed_is_checked_again_if_it_or_a_header_changes(self):
+        source = '#include "../build/quick/engine/operand.h"\nbool is_same(int a, int b) {\n    return a == OPERAND;\n}\n'
+        for text, operand, code in (source, 'b', 0), (source + 'wrong\n', 'b', 1), (source, 'missing', 1):
+            self.write('engine/user.cpp', text)
+            self.write('build/quick/engine/operand.h', f'#define OPERAND {operand}\n')
+            self.lint('clang-tidy', code=code)
+
     def test_a_missing_tool_or_commit_fails_in_ci(self):
         self.write('app/start.sh', '#!/bin/sh\n')
         only_git = self.root / 'build/bin'

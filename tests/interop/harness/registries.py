@@ -11,6 +11,8 @@ import sys
 
 PEERS = pathlib.Path(__file__).resolve().parents[1] / 'peers'
 CACHE = PEERS.parents[2] / 'build/registries'
+# For what is stored under a checksum of its inputs, so that all clones can share it.
+SHARED_CACHE = pathlib.Path.home() / '.cache/riparium-tests'
 # XDG_CACHE_HOME for tests that need managed components. Tests that install Connect plugins have their own:
 # see CMakeLists.txt.
 COMPONENT_CACHE_HOME = CACHE.resolve() / os.environ.get('RIPARIUM_TEST_CACHE', 'components')
@@ -125,8 +127,8 @@ def node(name=''):
 def go_environment():
     return {
         **os.environ,
-        'GOMODCACHE': str(CACHE / 'modules'),
-        'GOCACHE': str(CACHE / 'go-build'),
+        'GOMODCACHE': str(SHARED_CACHE / 'go-modules'),
+        'GOCACHE': str(SHARED_CACHE / 'go-build'),
         'GOFLAGS': '-modcacherw -buildvcs=false',
         'GOTOOLCHAIN': 'local',
         'CGO_ENABLED': '0',
