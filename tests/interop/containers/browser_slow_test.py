@@ -14,19 +14,19 @@ from harness.image_case import archive, main, read
 from harness.server import ROOT, Server
 from harness.waiting import until, until_equal
 
-TITLE_BAR, PRIMARY_BUTTON = [233, 236, 240], [37, 99, 168]
+TITLE_BAR, PRIMARY_BUTTON, SELECTION = [233, 236, 240], [37, 99, 168], [227, 237, 248]
 VIETNAMESE = 'àáảãạăằắẳẵặâầấẩẫậèéẻẽẹêềếểễệìíỉĩịòóỏõọôồốổỗộơờớởỡợùúủũụưừứửữựỳýỷỹỵđ'
 SERVERS = 'localhost:10201,localhost:10202,localhost:10203'
 
 # Positions in a page of 1280 by 800 pixels.
 NEW_CLUSTER, CREATE_AND_START, COPY_SERVERS = (432, 440), (1095, 752), (949, 49)
 AZ_B, CUT_OFF, TIME_AXIS_END, GO_LIVE = (600, 211), (640, 351), (1170, 765), (1190, 763)
-SNAPSHOTS_TITLE, RESTORE, EXPORT = (400, 152), (389, 521), (485, 521)
+SNAPSHOTS_TITLE, SELECTED_SNAPSHOT, RESTORE, EXPORT = (400, 152), (480, 317), (389, 521), (485, 521)
 EXPORT_TITLE, FILE_DIALOG_TITLE, RESTORE_TITLE, CONFIRM_RESTORE = (
     (400, 255),
     (400, 102),
-    (400, 222),
-    (847, 392),
+    (400, 246),
+    (847, 368),
 )
 
 
@@ -78,7 +78,7 @@ class WindowInABrowser(unittest.TestCase):
     def take_snapshot(self):
         self.browser.run_action('Take snapshot')
         until(lambda: 'snapshot-1' in ctl('cluster', 'snapshot', 'list'), 'it is saved')
-        self.await_color(SNAPSHOTS_TITLE, TITLE_BAR)
+        self.await_color(SELECTED_SNAPSHOT, SELECTION)
 
     def copy_all(self):
         self.browser.press(Keys.CONTROL, 'a')
@@ -110,7 +110,7 @@ class WindowInABrowser(unittest.TestCase):
         self.await_color(GO_LIVE, PRIMARY_BUTTON)
 
         browser.run_action('Snapshots')
-        self.await_color(SNAPSHOTS_TITLE, TITLE_BAR)
+        self.await_color(SELECTED_SNAPSHOT, SELECTION)
         browser.click(*RESTORE)
         self.await_color(RESTORE_TITLE, TITLE_BAR)
         browser.click(*CONFIRM_RESTORE)
