@@ -6,14 +6,15 @@ COPY --from=micromamba /bin/micromamba /usr/local/bin/
 RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates
 
 # The compiler and CMake come from conda-forge, because Debian's are too old. The libraries are Debian's.
-# Links keep the tools' own OpenSSL and zlib out of CMake's search.
+# The tools' own OpenSSL and zlib must stay out of CMake's search and the loader's.
 RUN machine=$(uname -m) && \
     micromamba create --yes --quiet --channel conda-forge --prefix /opt/gcc "gxx_impl_linux-${machine#x86_}=16" && \
     micromamba create --yes --quiet --channel conda-forge --prefix /opt/tools cmake=4.4 python=3.15 && \
     printf '#!/bin/sh\nexec /opt/gcc/bin/%s-conda-linux-gnu-c++ --sysroot=/ "$@"\n' "$machine" > /usr/local/bin/c++ && \
     chmod +x /usr/local/bin/c++ && \
     ln -s /opt/tools/bin/cmake /opt/tools/bin/python3 /usr/local/bin && \
-    echo /opt/gcc/lib > /etc/ld.so.conf.d/0-gcc.conf && ldconfig
+    mkdir /opt/runtime && cp -L /opt/gcc/lib/libstdc++.so.6 /opt/gcc/lib/libgcc_s.so.1 /opt/runtime && \
+    echo /opt/runtime > /etc/ld.so.conf.d/0-gcc.conf && ldconfig
 
 WORKDIR /source
 COPY packaging/install packaging/

@@ -20,5 +20,7 @@ runs:
           "$prefix/gcc/bin/aarch64-conda-linux-gnu-g++" "$prefix/bin"
         echo "$prefix/bin" >> "$GITHUB_PATH"
 
-        echo "$prefix/gcc/lib" | $(command -v sudo) tee /etc/ld.so.conf.d/0-gcc.conf
+        mkdir "$prefix/lib"
+        cp -L "$prefix"/gcc/lib/lib{stdc++.so.6,gcc_s.so.1,asan.so.*,tsan.so.*,ubsan.so.*} "$prefix/lib"
+        echo "$prefix/lib" | $(command -v sudo) tee /etc/ld.so.conf.d/0-gcc.conf
         $(command -v sudo) ldconfig
