@@ -67,7 +67,7 @@ EXPECTED = {
     'topic describe hidden': needs('Describe on the topic'),
     'topic fields shared': (0, '1 record'),
     'topic summarize shared --by partition': (0, '1 record'),
-    'topic compare shared hidden --by key': needs('Describe on the topic'),
+    'topic compare shared hidden --by value': (1, 'hidden: Not authorized'),
     'topic create new': needs('Create on the topic'),
     'topic alter shared --partitions 2': needs('Alter on the topic'),
     'topic delete shared --yes': needs('Delete on the topic'),
