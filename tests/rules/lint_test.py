@@ -118,7 +118,8 @@ class Lint(unittest.TestCase):
             self.assertIn(f'{linter}: passed, new files: 1', output)
 
     def test_a_file_that_has_passed_is_checked_again_if_it_or_a_header_changes(self):
-        source = '#include "../build/quick/engine/operand.h"\nbool is_same(int a, int b) {\n    return a == OPERAND;\n}\n'
+        source = '#include "../build/quick/engine/operand.h"\n'
+        source += 'bool is_same(int a, int b) {\n    return a == OPERAND;\n}\n'
         for text, operand, code in (source, 'b', 0), (source + 'wrong\n', 'b', 1), (source, 'missing', 1):
             self.write('engine/user.cpp', text)
             self.write('build/quick/engine/operand.h', f'#define OPERAND {operand}\n')
