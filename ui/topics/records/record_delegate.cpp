@@ -46,8 +46,9 @@ void RecordCellDelegate::paintContent(QPainter& painter, const QStyleOptionViewI
     }
 
     if (const QString badge = index.data(RecordsModel::badgeRole).toString(); !badge.isEmpty()) {
-        const qreal width = badgeWidth(badge);
-        drawBadge(painter, box.left() + width, box.center().y() + 1, badge,
+        const QString word = badgeWidth(badge) <= box.width() ? badge : QString();
+        const qreal width = badgeWidth(word);
+        drawBadge(painter, box.left() + width, box.center().y() + 1, word,
                   badgeColors(index.data(RecordsModel::badgeKindRole).toInt()));
         box.setLeft(box.left() + static_cast<int>(width) + 8);
     }
