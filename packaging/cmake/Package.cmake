@@ -19,13 +19,15 @@ execute_process(COMMAND "${CMAKE_CXX_COMPILER}" -print-file-name=libstdc++.so.6 
                 OUTPUT_STRIP_TRAILING_WHITESPACE)
 file(REAL_PATH "${standard_library}" standard_library)
 set(private_libraries lib/ripariumctl)
+# Otherwise CMake reserves room for this path with colons, and the loader takes an empty entry for the working directory.
+set(library_search INSTALL_RPATH "$ORIGIN/../${private_libraries}" INSTALL_RPATH_USE_LINK_PATH ON BUILD_WITH_INSTALL_RPATH ON)
 
 if(TARGET ripariumctl)
     install(CODE "execute_process(COMMAND \"${CMAKE_STRIP}\" -o \"${CMAKE_BINARY_DIR}/libstdc++.stripped\" \"${standard_library}\"
                                   COMMAND_ERROR_IS_FATAL ANY)" COMPONENT ripariumctl)
     install(FILES "${CMAKE_BINARY_DIR}/libstdc++.stripped" DESTINATION ${private_libraries} RENAME libstdc++.so.6
             COMPONENT ripariumctl)
-    set_target_properties(ripariumctl PROPERTIES INSTALL_RPATH "$ORIGIN/../${private_libraries}")
+    set_target_properties(ripariumctl PROPERTIES ${library_search})
     install(TARGETS ripariumctl COMPONENT ripariumctl)
     install(FILES "${packaging}/systemd/riparium@.service" DESTINATION lib/systemd/user COMPONENT ripariumctl)
     install(FILES "${CMAKE_SOURCE_DIR}/resources/cluster.schema.json" DESTINATION "${CMAKE_INSTALL_DATADIR}/riparium"
@@ -51,7 +53,7 @@ if(TARGET ripariumctl)
             COMPONENT ripariumctl)
 endif()
 if(TARGET riparium)
-    set_target_properties(riparium PROPERTIES INSTALL_RPATH "$ORIGIN/../${private_libraries}")
+    set_target_properties(riparium PROPERTIES ${library_search})
     install(TARGETS riparium COMPONENT riparium)
     riparium_documents(riparium "${packaging}/desktop/riparium.1")
     install(FILES "${packaging}/desktop/org.riparium.Riparium.desktop"

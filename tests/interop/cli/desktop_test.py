@@ -52,6 +52,13 @@ class Desktop(unittest.TestCase):
 
         self.assertEqual(self.launch().wait(60), 0)
 
+    def test_no_library_is_loaded_from_the_working_directory(self):
+        (self.home / 'libcrypto.so.3').write_text('not a library')
+        environment = {'QT_QPA_PLATFORM': 'offscreen', 'HOME': self.home}
+        for program in 'riparium', 'ripariumctl':
+            with self.subTest(program):
+                subprocess.run([BIN / program, '--version'], cwd=self.home, env=environment, check=True)
+
     def test_a_crash_leaves_a_private_report_and_does_not_block_the_next_launch(self):
         window = self.launch('--start', self.document)
         self.wait_for_cluster()
