@@ -6,10 +6,11 @@ COPY --from=micromamba /bin/micromamba /usr/local/bin/
 RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates
 
 # The compiler and CMake come from conda-forge, because Debian's are too old. The libraries are Debian's.
-# The tools' own OpenSSL and zlib must stay out of CMake's search and the loader's.
+# The tools' own OpenSSL, zlib and zstd must stay out of CMake's search, the programs' RUNPATH and the loader's cache.
 RUN machine=$(uname -m) && \
     micromamba create --yes --quiet --channel conda-forge --prefix /opt/gcc "gxx_impl_linux-${machine#x86_}=16" && \
     micromamba create --yes --quiet --channel conda-forge --prefix /opt/tools cmake=4.4 python=3.15 && \
+    sed -i 's|-rpath /opt/gcc/lib||' /opt/gcc/lib/gcc/*/*/specs && \
     printf '#!/bin/sh\nexec /opt/gcc/bin/%s-conda-linux-gnu-c++ --sysroot=/ "$@"\n' "$machine" > /usr/local/bin/c++ && \
     chmod +x /usr/local/bin/c++ && \
     ln -s /opt/tools/bin/cmake /opt/tools/bin/python3 /usr/local/bin && \
