@@ -378,6 +378,11 @@ std::int32_t Broker::charge_quota(net::Connection& connection, const std::option
 /// Serves the requests that were held until the broker caught up. Until then, every topic was unknown to it.
 void Broker::serve_early_requests() {
     if (caught_up_ || !channel_->caught_up()) return;
+
+    // Clients would be sent to a former address, until its broker registers again or is fenced.
+    for (const auto& [id, broker] : image().brokers())
+        if (!broker.fenced && node::has_former_address(broker, config_)) return;
+
     caught_up_ = true;
     log_manager_->on_metadata_caught_up();
     if (remote_log_manager_) remote_log_manager_->start();

@@ -48,7 +48,7 @@ void BrokerCalls::stop() {
 
 BrokerCalls::Awaitable<void> BrokerCalls::connect(base::BrokerId to) {
     const metadata::BrokerRegistration* peer = broker_.image().broker(to);
-    const auto* at = peer ? node::in_cluster_endpoint(*peer) : nullptr;
+    const auto* at = peer ? node::in_cluster_endpoint(*peer, broker_.config()) : nullptr;
     base::Result<std::shared_ptr<client::Connection>> connected = base::Error(
         kafka::ErrorCode::network_exception, fmt::format("broker {} is not registered", to.value));
 

@@ -34,7 +34,21 @@ bool is_controller(const Config& config) {
     return std::ranges::count(config.controllers, config.id, &ControllerEndpoint::id) > 0;
 }
 
+const metadata::Endpoint* registered_endpoint(const metadata::BrokerRegistration& broker) {
+    const metadata::Endpoint* secure = broker.endpoint(nodes_listener);
+    return secure ? secure : broker.endpoint(plaintext_listener);
+}
+
 } // namespace
+
+bool has_former_address(const metadata::BrokerRegistration& broker, const Config& own) {
+    const metadata::Endpoint* at = registered_endpoint(broker);
+    return at && net::reservation_of({at->host, at->port}) != net::reservation_of(own.endpoint);
+}
+
+const metadata::Endpoint* in_cluster_endpoint(const metadata::BrokerRegistration& broker, const Config& own) {
+    return has_former_address(broker, own) ? nullptr : registered_endpoint(broker);
+}
 
 std::vector<Listener> listeners_of(const Config& config) {
     if (!config.listeners.empty()) return config.listeners;

@@ -38,11 +38,12 @@ private:
     bool has_logged_failure_ = false;
 };
 
-/// Returns the broker's inter-broker endpoint, or null if it has none.
-inline const metadata::Endpoint* in_cluster_endpoint(const metadata::BrokerRegistration& broker) {
-    const metadata::Endpoint* secure = broker.endpoint(nodes_listener);
-    return secure ? secure : broker.endpoint(plaintext_listener);
-}
+/// Whether the broker registered before the cluster of `own` moved to other addresses. Another cluster may
+/// have the former ones, such as the original of a snapshot, with the same topic IDs and epochs.
+bool has_former_address(const metadata::BrokerRegistration& broker, const Config& own);
+
+/// Returns the broker's inter-broker endpoint, or null if it has none or a former one.
+const metadata::Endpoint* in_cluster_endpoint(const metadata::BrokerRegistration& broker, const Config& own);
 
 /// Adds the node's listeners to a broker or controller registration request.
 template <class Registered>

@@ -266,6 +266,22 @@ class Snapshots(unittest.TestCase):
         self.snapshot('export', 'secret', self.file, '--yes', '--with-secrets')
         self.assertIn('security/ca.key', unpacked(self.file))
 
+    def test_the_replicas_of_a_file_never_fetch_from_its_original(self):
+        original = self.serve('ha')
+        original.ctl('topic', 'create', 'orders:3')
+        self.snapshot('create', 'empty')
+        self.snapshot('export', 'empty', self.file)
+
+        with Server('--snapshot', self.file) as copy:
+            for partition in '012':
+                original.ctl('produce', 'orders', '--partition', partition, stdin='of-original\n')
+                copy.ctl('produce', 'orders', '--partition', partition, stdin='of-copy\n')
+
+            logs = list(pathlib.Path(copy.ready['data_dir']).glob('broker-*/orders-*/*.log'))
+            self.assertTrue(logs)
+            self.assertEqual([log for log in logs if b'of-original' in log.read_bytes()], [])
+            self.assertEqual(copy.ctl('consume', 'orders'), 'of-copy\n' * 3)
+
     def test_encrypted_records_stay_encrypted(self):
         key = self.folder / 'master.key'
         server = self.export_orders('--master-key', key)

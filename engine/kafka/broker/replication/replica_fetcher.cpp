@@ -185,7 +185,7 @@ ReplicaFetcher::Awaitable<void> ReplicaFetcher::run() {
 
 ReplicaFetcher::Awaitable<void> ReplicaFetcher::connect() {
     const metadata::BrokerRegistration* leader = broker_.image().broker(leader_);
-    const auto* at = leader ? node::in_cluster_endpoint(*leader) : nullptr;
+    const auto* at = leader ? node::in_cluster_endpoint(*leader, broker_.config()) : nullptr;
     if (!at) co_return;
 
     client::ConnectionOptions options;
