@@ -121,7 +121,7 @@ class ScenariosAndLabsTest : public QObject {
         return eventually([&] { return open->isVisible(); }) && QFile::exists(open->toolTip());
     }
     bool startLab(const QString& file) {
-        window_->navigator().go({QString(), u"labs"_s, {file}});
+        window_->navigator().go({window_->navigator().current().cluster, u"labs"_s, {file}});
         return press("startLab") && press("approveFile") && shows("Guess") &&
                eventually([&] { return window_->navigator().current().page == "topics"_L1; });
     }
@@ -332,6 +332,19 @@ private slots:
         QVERIFY(shows("Correct answers: 1 of 1"));
         QVERIFY(shows("Finished, 1 of 1 correct"));
         VERIFY_EMPTY(window_->openClusters().clusters());
+    }
+
+    void leaving_a_lab_returns_to_the_cluster_that_was_shown() {
+        const auto open = [&](const QString& name) {
+            return window_->openDocument(write(name + u".riparium"_s, "version: 1\npreset: single\n"), false);
+        };
+        ui::ClusterContext* own = open(u"own"_s);
+        QVERIFY(open(u"other"_s));
+        own->go(u"home"_s);
+
+        QVERIFY(startLab(write(u"visit.yaml"_s, small_lab)));
+        QVERIFY(press("labLeave"));
+        QCOMPARE(window_->currentCluster(), own);
     }
 
     void a_dialog_leaves_the_task_readable() {

@@ -15,7 +15,8 @@ namespace {
 
 class LabDock : public SideDock {
 public:
-    LabDock(WindowHost& window, CtlProcess& lab) : SideDock(window, u"labDock"_s), lab_(lab) {
+    LabDock(WindowHost& window, CtlProcess& lab)
+        : SideDock(window, u"labDock"_s), lab_(lab), shownBefore_(window.currentCluster()) {
         showCard(new LabCard(lab, [this] { leave(); }, this));
 
         connect(&lab, &CtlProcess::entryAdded, this, &LabDock::apply);
@@ -100,12 +101,14 @@ private:
         QStringList keys = std::exchange(otherKeys_, {});
         if (cluster_) keys << std::exchange(cluster_, nullptr)->key();
 
+        const bool returns = shownBefore_ && !keys.contains(shownBefore_->key());
+        const Location labs{returns ? shownBefore_->key() : QString(), u"labs"_s, {}};
+
         for (const QString& key : std::as_const(keys)) {
             ClusterContext* cluster = mainWindow().openClusters().find(key);
             if (!cluster) continue;
 
-            if (mainWindow().currentCluster() == cluster)
-                mainWindow().navigator().go({QString(), u"labs"_s, {}});
+            if (mainWindow().currentCluster() == cluster) mainWindow().navigator().go(labs);
             mainWindow().openClusters().close(*cluster);
         }
     }
@@ -118,6 +121,7 @@ private:
     }
 
     CtlProcess& lab_;
+    QPointer<ClusterContext> shownBefore_;
     QPointer<ClusterContext> cluster_;
     QStringList otherKeys_;
     QString page_;
