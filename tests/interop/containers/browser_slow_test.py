@@ -130,6 +130,29 @@ class WindowInABrowser(unittest.TestCase):
         browser.devtools('Input.insertText', text=VIETNAMESE + VIETNAMESE.upper())
         until_equal(self.copy_all, VIETNAMESE + VIETNAMESE.upper())
 
+        browser.devtools('Input.insertText', text='Một Việt, VIỆT đẹp')
+        until_equal(self.copy_all, 'Một Việt, VIỆT đẹp')
+
+    def test_a_mac_types_with_option_and_moves_with_cmd(self):
+        browser = self.browser
+        browser.devtools('Emulation.setUserAgentOverride', userAgent='Mac', platform='MacIntel')
+        browser.open(self.link)
+        self.await_color(NEW_CLUSTER, PRIMARY_BUTTON)
+        browser.press(Keys.META, 'k')
+
+        option = {'key': 'Alt', 'code': 'AltLeft'}
+        browser.devtools('Input.dispatchKeyEvent', type='rawKeyDown', modifiers=1, **option)
+        for event in 'keyDown', 'keyUp':
+            browser.devtools(
+                'Input.dispatchKeyEvent', type=event, modifiers=1, key='[', code='Digit5', text='['
+            )
+        browser.devtools('Input.dispatchKeyEvent', type='keyUp', **option)
+
+        browser.type('1')
+        browser.press(Keys.META, Keys.LEFT)
+        browser.type('a')
+        until_equal(self.copy_all, 'a[1')
+
     def test_an_export_is_in_the_mounted_folder(self):
         self.create_cluster()
         self.take_snapshot()
@@ -143,6 +166,9 @@ class WindowInABrowser(unittest.TestCase):
         self.browser.set_screen(1280, 800, scale=2)
         until_equal(self.browser.screen_size, [2560, 1600])
         self.await_color(NEW_CLUSTER, PRIMARY_BUTTON)
+
+        self.browser.set_screen(720, 800)
+        until_equal(self.browser.screen_size, [900, 1000])
 
         self.browser.set_screen(1500, 900)
         self.browser.set_color_scheme('dark')
