@@ -16314,6 +16314,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Answer on localhost:9092</source>
         <translation>Trả lời tại localhost:9092</translation>
     </message>
+    <message>
+        <source>The container does not publish port 9092.</source>
+        <translation>Container không công bố cổng 9092.</translation>
+    </message>
 </context>
 <context>
     <name>ui::DeleteClusterDialog</name>
@@ -18773,12 +18777,16 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::HostPorts</name>
     <message>
-        <source>Applications on your computer cannot reach this cluster. Only the first three that are open in the window have published ports.</source>
-        <translation>Ứng dụng trên máy của bạn không kết nối được tới cluster này. Chỉ ba cluster đầu tiên đang mở trong cửa sổ có cổng được công bố.</translation>
-    </message>
-    <message>
         <source>Applications on your computer cannot reach broker %1. Start the container with a higher RIPARIUM_LAST_BROKER.</source>
         <translation>Ứng dụng trên máy của bạn không kết nối được tới broker %1. Hãy khởi động container với RIPARIUM_LAST_BROKER lớn hơn.</translation>
+    </message>
+    <message>
+        <source>Applications on your computer cannot reach this cluster. Three open clusters have published ports, so close another and open this one again. A lab has none.</source>
+        <translation>Ứng dụng trên máy của bạn không kết nối được tới cluster này. Chỉ ba cluster đang mở có cổng được công bố, nên hãy đóng một cluster khác rồi mở lại cluster này. Bài thực hành không có cổng nào.</translation>
+    </message>
+    <message>
+        <source>The CA file is in the container. Copy it out with “docker compose cp”, and change its path.</source>
+        <translation>Tệp CA nằm trong container. Hãy sao chép nó ra bằng “docker compose cp” và sửa đường dẫn của nó.</translation>
     </message>
 </context>
 <context>

@@ -72,8 +72,11 @@ void adaptToBrowser(QObject* owner) {
     }
 
     auto* links = new BrowserLinks(owner);
-    for (const QString& scheme : {u"http"_s, u"https"_s, u"file"_s})
+    for (const QString& scheme : {u"http"_s, u"https"_s, u"file"_s}) {
         QDesktopServices::setUrlHandler(scheme, links, "offer");
+        QObject::connect(qApp, &QCoreApplication::aboutToQuit, links,
+                         [scheme] { QDesktopServices::unsetUrlHandler(scheme); });
+    }
 }
 
 void fillBrowserPage(QWidget& window) {

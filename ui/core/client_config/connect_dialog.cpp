@@ -386,9 +386,11 @@ void ConnectDialog::refresh() {
     enableUnless(fromOutside_, reached ? QString()
                                        : tr("This listener is reachable only from this machine. Change that "
                                             "under Security, Listeners."));
-    const QString missingPorts = missingPortsWarning(bridge.cluster());
-    fromOutsideNote_->setText(reached || !missingPorts.isEmpty() ? missingPorts : fromOutside_->toolTip());
-    style::setTone(fromOutsideNote_, missingPorts.isEmpty() ? style::Tone::muted : style::Tone::warning);
+
+    QString warning = missingPortsWarning(bridge.cluster());
+    if (warning.isEmpty() && api::encrypts(listener())) warning = authorityFileNote();
+    fromOutsideNote_->setText(reached || !warning.isEmpty() ? warning : fromOutside_->toolTip());
+    style::setTone(fromOutsideNote_, warning.isEmpty() ? style::Tone::muted : style::Tone::warning);
 
     servers_->setText(bootstrap());
     registryUrl_->setText(qt(registryBeside(bootstrap(), bridge.cluster()).url));

@@ -1,5 +1,6 @@
 #include "ui/core/client_config/default_port.h"
 
+#include "ui/core/client_config/host_ports.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
@@ -53,11 +54,16 @@ ActionInfo defaultPortAction() {
         submitOrReport(*cluster, api::SetDefaultPort{!hasPort(*cluster)}, window);
     };
 
+    const auto disabledReason = [](const ClusterContext*) {
+        return isInBrowser() ? DefaultPort::tr("The container does not publish port 9092.") : QString();
+    };
+
     return ActionInfo{
         .id = u"cluster.default_port"_s,
         .title = DefaultPort::tr("Answer on localhost:9092"),
         .menu = u"cluster"_s,
         .group = 2,
+        .disabledReason = disabledReason,
         .run = toggle,
         .keywords = u"default port, bootstrap"_s,
         .offeredFor = OfferedFor::local,

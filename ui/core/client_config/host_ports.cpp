@@ -29,8 +29,9 @@ QString bootstrapForApplications(const api::ClusterRow& cluster) {
 QString missingPortsWarning(const api::ClusterRow& cluster) {
     if (!isInBrowser() || cluster.bootstrap.empty()) return {};
     if (!api::has_published_ports(cluster.security)) {
-        return HostPorts::tr("Applications on your computer cannot reach this cluster. Only the first three "
-                             "that are open in the window have published ports.");
+        return HostPorts::tr(
+            "Applications on your computer cannot reach this cluster. Three open clusters "
+            "have published ports, so close another and open this one again. A lab has none.");
     }
 
     const int last = qEnvironmentVariable("RIPARIUM_LAST_BROKER").toInt();
@@ -43,6 +44,12 @@ QString missingPortsWarning(const api::ClusterRow& cluster) {
         }
     }
     return {};
+}
+
+QString authorityFileNote() {
+    if (!isInBrowser()) return {};
+    return HostPorts::tr(
+        "The CA file is in the container. Copy it out with “docker compose cp”, and change its path.");
 }
 
 } // namespace ui

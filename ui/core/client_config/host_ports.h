@@ -16,4 +16,7 @@ QString bootstrapForApplications(const api::ClusterRow& cluster);
 /// Warns if the window is in a browser, and some of the cluster's ports are not published. Otherwise empty.
 QString missingPortsWarning(const api::ClusterRow& cluster);
 
+/// Says how a client gets the CA file if the window is in a browser. Otherwise empty.
+QString authorityFileNote();
+
 } // namespace ui
