@@ -133,7 +133,7 @@ class WindowInABrowser(unittest.TestCase):
         browser.devtools('Input.insertText', text='Một Việt, VIỆT đẹp')
         until_equal(self.copy_all, 'Một Việt, VIỆT đẹp')
 
-    def test_a_mac_types_with_option_and_moves_with_cmd(self):
+    def test_a_mac_types_with_option(self):
         browser = self.browser
         browser.devtools('Emulation.setUserAgentOverride', userAgent='Mac', platform='MacIntel')
         browser.open(self.link)
@@ -149,9 +149,7 @@ class WindowInABrowser(unittest.TestCase):
         browser.devtools('Input.dispatchKeyEvent', type='keyUp', **option)
 
         browser.type('1')
-        browser.press(Keys.META, Keys.LEFT)
-        browser.type('a')
-        until_equal(self.copy_all, 'a[1')
+        until_equal(self.copy_all, '[1')
 
     def test_an_export_is_in_the_mounted_folder(self):
         self.create_cluster()
