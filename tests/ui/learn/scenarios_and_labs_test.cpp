@@ -336,7 +336,8 @@ private slots:
 
     void leaving_a_lab_returns_to_the_cluster_that_was_shown() {
         const auto open = [&](const QString& name) {
-            return window_->openDocument(write(name + u".riparium"_s, "version: 1\npreset: single\n"), false);
+            const QByteArray text = "version: 1\npreset: single\nname: " + name.toUtf8();
+            return window_->openDocument(write(name + u".riparium"_s, text), false);
         };
         ui::ClusterContext* own = open(u"own"_s);
         QVERIFY(open(u"other"_s));
