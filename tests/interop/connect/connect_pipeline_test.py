@@ -227,6 +227,28 @@ class PipelineTest(unittest.TestCase):
             self.assertNotRegex(changes, f'battery-staple|{PASSWORD}')
             until(lambda: 'No changes' in apply(), 'the new password is in use')
 
+    def test_a_connector_in_a_copy_writes_to_the_copy(self):
+        self.source.touch()
+        file, key = self.folder / 'pipe.riparium-snapshot', 'producer.override.bootstrap.servers'
+        original = self.enterContext(kafka_connect.ConnectServer('--preset', 'single'))
+        config = {**self.connector['config'], key: original.bootstrap}
+        original.ctl('topic', 'create', 'lines:1')
+        original.ctl('connector', 'create', 'in', '-f', '-', stdin=json.dumps(config))
+        self.assertEqual(self.connectors()['in']['config'][key], original.bootstrap)
+
+        original.ctl('cluster', 'snapshot', 'create', 'pipe')
+        original.ctl('cluster', 'snapshot', 'export', 'pipe', file, '--with-secrets')
+        original.ctl('connect', 'disable')
+        self.source.write_text('for the copy\n')
+
+        with Server('--snapshot', file, environment=self.environment) as copy:
+            copy.ctl('connect', 'enable')
+            until(lambda: any(it.ctl('consume', 'lines') for it in (copy, original)), 'a record arrives', 120)
+            self.assertEqual(original.ctl('consume', 'lines'), '')
+            self.assertEqual(copy.ctl('consume', 'lines'), 'for the copy\n')
+            listed = json.loads(copy.ctl('connector', 'list', '-o', 'json'))
+            self.assertEqual(listed[0]['config'][key], copy.bootstrap)
+
     def test_a_changed_connector_needs_a_new_approval(self):
         self.ctl('approval', 'grant', self.document, '--yes')
         self.connector['config']['file'] = '/etc/passwd'

@@ -5,6 +5,7 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Authenticates a local server, because any user can listen on the address of a dead one. Call it after
@@ -51,13 +52,15 @@ public final class ServerCheck {
      * other servers.
      */
     public static void requireOwnIfInCluster(InetSocketAddress server) throws IOException {
-        String bootstrap = System.getenv(CLUSTER_VARIABLE);
-        if (bootstrap == null || server.isUnresolved()) {
-            return;
-        }
-        String range = bootstrap.substring(0, bootstrap.indexOf('.', "127.".length()) + 1);
-        if (server.getAddress().getHostAddress().startsWith(range)) {
+        if (!server.isUnresolved()
+                && clusterPrefix().filter(server.getAddress().getHostAddress()::startsWith).isPresent()) {
             requireOwn(server);
         }
+    }
+
+    /** Returns what the addresses of the local cluster that started this process begin with: "127.N.". */
+    public static Optional<String> clusterPrefix() {
+        return Optional.ofNullable(System.getenv(CLUSTER_VARIABLE))
+                .map(bootstrap -> bootstrap.substring(0, bootstrap.indexOf('.', "127.".length()) + 1));
     }
 }

@@ -49,6 +49,7 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
     /** Jetty allows 8 KiB for all headers. The stored configuration has every notice. */
     private static final int MAX_HEADER_BYTES = 6_000;
 
+    private final AddressRange addresses = AddressRange.ofCluster();
     private final Translator translator;
     /** The herder would refuse to list connectors during a rebalance. */
     private final ConfigBackingStore store;
@@ -109,15 +110,18 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
         Map<String, String> stored =
                 isPatch || body.containsKey(Translation.NOTICES) ? storedConfig(name) : Map.of();
 
-        Translation translation = translator.translate(
-                Translation.undo(isPatch ? ConnectUtils.patchConfig(stored, body) : body, stored));
+        Map<String, String> edited =
+                addresses.resolve(isPatch ? ConnectUtils.patchConfig(stored, body) : body);
+        Translation translation = translator.translate(Translation.undo(edited, addresses.resolve(stored)));
         if (operation != Operation.VALIDATE && !translation.errors().isEmpty()) {
             throw new BadRequestException(
                     "Connector configuration is invalid: " + String.join(" ", translation.errors().values()));
         }
 
         request.setProperty(TRANSLATION_PROPERTY, translation);
-        Map<String, String> config = translation.config();
+        // A strict worker has no provider that would resolve the references.
+        Map<String, String> config =
+                translator.isStrict() ? translation.config() : addresses.withReferences(translation.config());
         if (isPatch) {
             stored.keySet().forEach(key -> config.putIfAbsent(key, null));
             config.entrySet().removeIf(entry -> !entry.getKey().equals(Translation.NOTICES)
@@ -133,6 +137,12 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
     @Override
     public void filter(ContainerRequestContext request, ContainerResponseContext response)
             throws IOException {
+        if (response.hasEntity() && request.getUriInfo().getPath(false).matches("/?connector.*")) {
+            String json = JSON.writeValueAsString(response.getEntity());
+            if (json.contains(AddressRange.REFERENCE))
+                response.setEntity(JSON.readTree(addresses.resolve(json)));
+        }
+
         if (!(request.getProperty(TRANSLATION_PROPERTY) instanceof Translation translation)) {
             return;
         }

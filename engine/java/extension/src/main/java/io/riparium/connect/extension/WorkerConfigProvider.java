@@ -27,7 +27,9 @@ public final class WorkerConfigProvider implements ConfigProvider {
 
     @Override
     public ConfigData get(String path) {
-        return new ConfigData(connectionSettings(RipariumWorker.services().worker().config()));
+        Map<String, String> settings = connectionSettings(RipariumWorker.services().worker().config());
+        settings.put(AddressRange.KEY, AddressRange.ofCluster().prefix());
+        return new ConfigData(settings);
     }
 
     @Override
