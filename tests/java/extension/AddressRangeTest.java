@@ -30,6 +30,19 @@ class AddressRangeTest {
     }
 
     @Test
+    void anAddressBesideAVariableFollowsTheCopy() {
+        Map<String, String> stored =
+                original.withReferences(Map.of("url", "http://${env:USER}@127.5.0.1:8081"));
+        assertEquals(Map.of("url", "http://${env:USER}@127.9.0.1:8081"), copy.resolve(stored));
+    }
+
+    @Test
+    void aCopyWithoutARangeInventsNoAddress() {
+        Map<String, String> stored = original.withReferences(Map.of("servers", "127.5.1.1:9092"));
+        assertEquals(stored, new AddressRange("127.0.").resolve(stored));
+    }
+
+    @Test
     void theNameOfAConnectorIsNoAddress() {
         Map<String, String> config = Map.of("name", "to 127.5.1.1:9092");
         assertEquals(config, original.withReferences(config));

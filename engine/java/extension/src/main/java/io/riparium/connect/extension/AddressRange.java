@@ -10,26 +10,36 @@ import java.util.regex.Pattern;
  * Stores the cluster's own addresses relative to its range. A copy of the cluster has another range, so its
  * connectors then use the copy instead of the original. Any thread.
  *
- * @param prefix what the cluster's addresses start with, such as "127.5."
+ * @param prefix what the cluster's addresses start with, such as "127.5.", or empty
  */
 record AddressRange(String prefix) {
     /** The key under which {@link WorkerConfigProvider} has the prefix. */
     static final String KEY = "address.prefix";
     static final String REFERENCE = WorkerConfigProvider.reference(KEY);
+    /** Changes nothing in either direction, so a connector with a stored reference fails to connect. */
+    static final AddressRange NONE = new AddressRange("");
 
-    static AddressRange ofCluster() {
-        return new AddressRange(ServerCheck.clusterPrefix().orElse(""));
+    /** A cluster without a range shares 127.0.0.1 with every other local server. */
+    AddressRange {
+        if (!prefix.matches("127\\.[1-9]\\d*\\.")) prefix = "";
     }
 
-    /** Returns the configuration to store. Variables cannot be nested, so a value with one is unchanged. */
-    Map<String, String> withReferences(Map<String, String> config) {
-        // A cluster without a range shares its address with every other local server.
-        if (!prefix.matches("127\\.[1-9]\\d*\\.")) return config;
+    static AddressRange ofCluster() {
+        return ServerCheck.clusterPrefix().map(AddressRange::new).orElse(NONE);
+    }
 
-        Pattern ownAddress = Pattern.compile("(?<![\\w.])" + Pattern.quote(prefix) + "(?=\\d+\\.\\d+:\\d)");
+    /** Returns the configuration to store. */
+    Map<String, String> withReferences(Map<String, String> config) {
+        if (prefix.isEmpty()) return config;
+
+        // Variables cannot be nested, so an address inside one stays.
+        Pattern variableOrAddress =
+                Pattern.compile("\\$\\{[^}]*}?|(?<![\\w.])" + Pattern.quote(prefix) + "(?=\\d+\\.\\d+:\\d)");
         Map<String, String> stored = new TreeMap<>(config);
-        stored.replaceAll((key, value) -> key.equals("name") || value == null || value.contains("${") ? value
-                : ownAddress.matcher(value).replaceAll(Matcher.quoteReplacement(REFERENCE)));
+        stored.replaceAll((key, value) -> key.equals("name") || value == null ? value
+                : variableOrAddress.matcher(value).replaceAll(
+                        match -> Matcher
+                                .quoteReplacement(match.group().equals(prefix) ? REFERENCE : match.group())));
         return stored;
     }
 
@@ -40,6 +50,6 @@ record AddressRange(String prefix) {
     }
 
     String resolve(String text) {
-        return text.replace(REFERENCE, prefix);
+        return prefix.isEmpty() ? text : text.replace(REFERENCE, prefix);
     }
 }

@@ -49,7 +49,7 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
     /** Jetty allows 8 KiB for all headers. The stored configuration has every notice. */
     private static final int MAX_HEADER_BYTES = 6_000;
 
-    private final AddressRange addresses = AddressRange.ofCluster();
+    private final AddressRange addresses;
     private final Translator translator;
     /** The herder would refuse to list connectors during a rebalance. */
     private final ConfigBackingStore store;
@@ -57,6 +57,8 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
     TranslationFilter(Translator translator, ConfigBackingStore store) {
         this.translator = translator;
         this.store = store;
+        // A strict worker has no provider that would resolve the references.
+        addresses = translator.isStrict() ? AddressRange.NONE : AddressRange.ofCluster();
     }
 
     @Override
@@ -119,9 +121,7 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
         }
 
         request.setProperty(TRANSLATION_PROPERTY, translation);
-        // A strict worker has no provider that would resolve the references.
-        Map<String, String> config =
-                translator.isStrict() ? translation.config() : addresses.withReferences(translation.config());
+        Map<String, String> config = addresses.withReferences(translation.config());
         if (isPatch) {
             stored.keySet().forEach(key -> config.putIfAbsent(key, null));
             config.entrySet().removeIf(entry -> !entry.getKey().equals(Translation.NOTICES)

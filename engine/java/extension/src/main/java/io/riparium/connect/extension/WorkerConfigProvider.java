@@ -28,7 +28,8 @@ public final class WorkerConfigProvider implements ConfigProvider {
     @Override
     public ConfigData get(String path) {
         Map<String, String> settings = connectionSettings(RipariumWorker.services().worker().config());
-        settings.put(AddressRange.KEY, AddressRange.ofCluster().prefix());
+        String prefix = AddressRange.ofCluster().prefix();
+        if (!prefix.isEmpty()) settings.put(AddressRange.KEY, prefix);
         return new ConfigData(settings);
     }
 
