@@ -111,7 +111,8 @@ class WithAccount(unittest.TestCase):
         """
         downloaded(apache_kafka.VERSION)
         sdk, classes = sdk or downloaded('older-aws-sdk'), self.root / 'classes'
-        apache_kafka.compile_java(classes, (apache_kafka.PEERS / 'connect_plugin').glob('*.java'), sdk)
+        sources = (apache_kafka.PEERS / 'connect_plugin').glob('*.java')
+        apache_kafka.compile_java(classes, sources, sdk, ['--release', '17'])  # MSK Connect runs on Java 17.
         with zipfile.ZipFile(self.root / 'probe.jar', 'w') as jar:
             for file in classes.iterdir():
                 jar.write(file, file.name)

@@ -96,7 +96,7 @@ def missing(folder=VERSION):
     return None
 
 
-def compile_java(classes, sources, jars=()):
+def compile_java(classes, sources, jars=(), options=()):
     """Compiles with the jdk.compiler module, so that javac need not be installed."""
     done = subprocess.run(
         [
@@ -108,6 +108,7 @@ def compile_java(classes, sources, jars=()):
             classes,
             '-cp',
             ':'.join(map(str, [*JARS.glob('*.jar'), *jars])),
+            *options,
             *sources,
         ],
         capture_output=True,
