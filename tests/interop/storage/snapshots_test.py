@@ -15,7 +15,7 @@ import lz4.frame
 
 from harness import transactions
 from harness.server import CTL, ROOT, Folder, Server, ripariumctl
-from harness.waiting import until, until_equal
+from harness.waiting import attempts, until, until_equal
 
 SAVED = ROOT / 'tests/data/snapshots/1.riparium-snapshot'
 PARTITIONS = 3
@@ -62,6 +62,16 @@ class Ledger(threading.Thread):
         wanted = self.committed + 3
         until(lambda: self.committed >= wanted, 'transactions are committed')
 
+    def stored_offset(self):
+        """A restore can move the coordinator, and librdkafka leaves that retry to its caller."""
+        for _ in attempts('the coordinator answers'):
+            try:
+                return self.reader.committed([confluent_kafka.TopicPartition('ledger', 0)], 60)[0].offset
+            except confluent_kafka.KafkaException as error:
+                if error.args[0].code() != confluent_kafka.KafkaError.NOT_COORDINATOR:
+                    raise
+        return None
+
 
 class Snapshots(unittest.TestCase):
     def setUp(self):
@@ -107,8 +117,7 @@ class Snapshots(unittest.TestCase):
             with self.subTest(name):
                 self.snapshot('restore', name, '--yes')
                 transactions.producer(server, 'ledger')  # It ends the transaction that was open.
-                position = [confluent_kafka.TopicPartition('ledger', 0)]
-                count = ledger.reader.committed(position, 60)[0].offset
+                count = ledger.stored_offset()
                 self.assertIn(count, possible)
 
                 expected = [str(number).encode() for number in range(count)]
