@@ -84,7 +84,7 @@ private slots:
 
         rig.links.cut_az(az, false);
         QCOMPARE(client.receive_frame(), std::string("during"));
-        QCOMPARE(rig.server->closed, 0);
+        rig.server->loop().run([&] { QCOMPARE(rig.server->closed, 0); });
     }
 
     void a_new_client_cannot_connect_until_the_az_heals() {

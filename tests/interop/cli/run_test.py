@@ -163,7 +163,7 @@ class Run(unittest.TestCase):
 
     def test_a_signal_before_the_command_starts_ends_run(self):
         running = self.start('--preset', 'ha6', '--', 'sleep', '60', stderr=subprocess.DEVNULL)
-        until(lambda: list(self.temporary.iterdir()), 'the cluster has a folder')
+        until(lambda: list(self.temporary.glob('riparium-run-*')), 'the cluster has a folder')
         running.terminate()
         self.assertEqual(running.wait(TIMEOUT), 128 + signal.SIGTERM)
         self.assert_nothing_is_left()
