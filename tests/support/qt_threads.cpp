@@ -4,7 +4,6 @@
 //
 // The linker's option --wrap sends our calls here. The symbols are those of Qt 6.4.
 #include <QThreadPool>
-#include <cstdarg>
 #include <sanitizer/tsan_interface.h>
 
 namespace {
@@ -83,16 +82,4 @@ WRAP(DEREF_RESULTS, bool, deref_results, (const void* future)) {
     const bool has_references = real_deref_results(future);
     __tsan_acquire(&all_futures);
     return has_references;
-}
-
-// QProcess starts a child that shares our memory. The sanitizer's interceptor would treat that as a fork, and
-// thereby mark this process as the child.
-extern "C" int __clone(int (*run)(void*), void* stack, int flags, void* argument, ...);
-
-extern "C" int clone(int (*run)(void*), void* stack, int flags, void* argument, ...) noexcept {
-    std::va_list rest;
-    va_start(rest, argument);
-    int* const pid_fd = va_arg(rest, int*);
-    va_end(rest);
-    return __clone(run, stack, flags, argument, pid_fd);
 }

@@ -180,7 +180,6 @@ private slots:
         local::EmbeddedCluster session(*api::preset("single"), options("inherited"));
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
-        // QProcess is avoided because ThreadSanitizer cannot follow its clone().
         const std::unique_ptr<FILE, int (*)(FILE*)> child(::popen("cat", "w"), ::pclose);
         QVERIFY(child);
         VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);

@@ -1,9 +1,12 @@
-// C11 threads on top of POSIX threads, for the thread sanitizer. It does not intercept glibc's versions, and
-// crashes in a thread that it has not seen start. librdkafka uses them. glibc's C11 types have the layout of
-// the POSIX ones.
+// Replaces the functions of glibc that the thread sanitizer cannot follow, in every program of that build.
+//
+// C11 threads run on top of POSIX threads. The sanitizer does not intercept glibc's versions, and crashes in
+// a thread that it has not seen start. librdkafka uses them. glibc's C11 types have the layout of the POSIX
+// ones.
 //
 // mtx_destroy stays hidden: librdkafka orders it with reference counts, which the sanitizer cannot see.
 #include <cerrno>
+#include <cstdarg>
 #include <cstdint>
 #include <pthread.h>
 #include <threads.h>
@@ -70,6 +73,18 @@ int cnd_wait(cnd_t* condition, mtx_t* mutex) {
 
 int cnd_timedwait(cnd_t* condition, mtx_t* mutex, const timespec* deadline) {
     return result_of(pthread_cond_timedwait(posix(condition), posix(mutex), deadline));
+}
+
+// QProcess starts a child that shares our memory. The sanitizer's interceptor would treat that as a fork, and
+// thereby mark this process as the child.
+int __clone(int (*run)(void*), void* stack, int flags, void* argument, ...);
+
+int clone(int (*run)(void*), void* stack, int flags, void* argument, ...) noexcept {
+    std::va_list rest;
+    va_start(rest, argument);
+    int* const pid_fd = va_arg(rest, int*);
+    va_end(rest);
+    return __clone(run, stack, flags, argument, pid_fd);
 }
 
 } // extern "C"
