@@ -44,6 +44,15 @@ class Container(Case):
     def test_the_cli_image_is_at_most_40_mb(self):
         self.assertLessEqual(archive('riparium').stat().st_size, 40e6)
 
+    def test_it_reads_files_in_other_encodings(self):
+        script = (
+            r"printf 'caf\351\n' | ripariumctl produce orders --encoding windows-1252; "
+            r"printf '\223\214\n' | ripariumctl produce orders --encoding shift_jis; "
+            'ripariumctl consume orders'
+        )
+        printed = podman('run', IMAGE, 'ripariumctl', 'run', '--topic', 'orders', '--', 'sh', '-ec', script)
+        self.assertCountEqual(printed.split(), ['café', '東'])
+
     def test_it_runs_without_root_and_stops_cleanly_on_sigterm(self):
         began = time.monotonic()
         kafka = podman('run', '--detach', '--publish=9092:9092', '--cap-drop=all', IMAGE)
