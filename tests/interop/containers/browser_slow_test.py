@@ -114,7 +114,8 @@ class WindowInABrowser(unittest.TestCase):
         browser.click(*RESTORE)
         self.await_color(RESTORE_TITLE, TITLE_BAR)
         browser.click(*CONFIRM_RESTORE)
-        until(lambda: 'before-restore-1' in ctl('cluster', 'snapshot', 'list'), 'it is restored')
+        # The cluster is stopped while it is restored.
+        until(lambda: 'before-restore-1' in ctl('cluster', 'snapshot', 'list', code=None), 'it is restored')
         self.await_health()
         self.assertNotIn('during', ctl('consume', 'orders'))
 
