@@ -14,6 +14,7 @@ set(RIPARIUM_SANITIZE "" CACHE STRING "Value of -fsanitize=, empty for none")
 
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_SOURCE_DIR}/packaging/cmake")
 include(Riparium)
+include(StandardLibrary)
 
 add_subdirectory(engine)
 if(RIPARIUM_UI)

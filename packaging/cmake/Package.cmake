@@ -14,12 +14,8 @@ function(riparium_documents component manual)
             COMPONENT ${component})
 endfunction()
 
-# The distribution's libstdc++ is older than the compiler's, so both programs load a private copy.
-execute_process(COMMAND "${CMAKE_CXX_COMPILER}" -print-file-name=libstdc++.so.6 OUTPUT_VARIABLE standard_library
-                OUTPUT_STRIP_TRAILING_WHITESPACE)
-file(REAL_PATH "${standard_library}" standard_library)
-set(private_libraries lib/ripariumctl)
-# Otherwise CMake reserves room for this path with colons, and the loader takes an empty entry for the working directory.
+# Without the last property, CMake reserves room for this path with colons,
+# and the loader takes an empty entry for the working directory.
 set(library_search INSTALL_RPATH "$ORIGIN/../${private_libraries}" INSTALL_RPATH_USE_LINK_PATH ON BUILD_WITH_INSTALL_RPATH ON)
 
 if(TARGET ripariumctl)
