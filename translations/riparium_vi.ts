@@ -6429,8 +6429,8 @@ Topic `orders` cũ có một partition và một replica. Hãy giữ nguyên s�
         <translation>bị đình trệ</translation>
     </message>
     <message>
-        <source>Its next record has waited for over a minute. Check whether the consumer is paused, or fails on that record.</source>
-        <translation>Bản ghi kế tiếp đã chờ hơn một phút. Hãy kiểm tra xem consumer có đang tạm dừng hoặc gặp lỗi ở bản ghi đó không.</translation>
+        <source>Its next record has waited for over a minute. Check whether the group is rebalancing, or the consumer is paused or fails on that record.</source>
+        <translation>Bản ghi kế tiếp đã chờ hơn một phút. Hãy kiểm tra xem group có đang rebalance, hoặc consumer có đang tạm dừng hay gặp lỗi ở bản ghi đó không.</translation>
     </message>
     <message>
         <source>stopped</source>

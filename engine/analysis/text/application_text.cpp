@@ -135,8 +135,9 @@ Text client_title(const ClientName& name) {
 Description group_state_text(StalledGroup::State state) {
     switch (state) {
     case StalledGroup::State::stalled:
-        return {Text("stalled"), Text("Its next record has waited for over a minute. Check whether the "
-                                      "consumer is paused, or fails on that record.")};
+        return {Text("stalled"),
+                Text("Its next record has waited for over a minute. Check whether the group is rebalancing, "
+                     "or the consumer is paused or fails on that record.")};
 
     case StalledGroup::State::out_of_range:
         return {Text("out of range"),
