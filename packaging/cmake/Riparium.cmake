@@ -223,7 +223,8 @@ function(riparium_tests)
         math(EXPR ARG_TIMEOUT "${ARG_TIMEOUT} * 10")
     endif()
     list(PREPEND ARG_ENVIRONMENT QT_QPA_PLATFORM=offscreen "XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state"
-                                 "XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/cache" RIPARIUM_SECRET_STORE=file)
+                                 "XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/cache" "XDG_CONFIG_HOME=${CMAKE_BINARY_DIR}/config"
+                                 RIPARIUM_SECRET_STORE=file)
     list(APPEND ARG_ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=${ARG_TIMEOUT}000")
     file(RELATIVE_PATH folder "${CMAKE_SOURCE_DIR}/tests" "${CMAKE_CURRENT_SOURCE_DIR}")
     string(REPLACE "/" "_" program "${folder}_tests")
