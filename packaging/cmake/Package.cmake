@@ -25,7 +25,8 @@ if(TARGET ripariumctl)
             COMPONENT ripariumctl)
     set_target_properties(ripariumctl PROPERTIES ${library_search})
     install(TARGETS ripariumctl COMPONENT ripariumctl)
-    install(FILES "${packaging}/systemd/riparium@.service" DESTINATION lib/systemd/user COMPONENT ripariumctl)
+    # The unit names /usr/bin, so only the Debian package has it.
+    install(FILES "${packaging}/systemd/riparium@.service" DESTINATION lib/systemd/user COMPONENT ripariumctl EXCLUDE_FROM_ALL)
     install(FILES "${CMAKE_SOURCE_DIR}/resources/cluster.schema.json" DESTINATION "${CMAKE_INSTALL_DATADIR}/riparium"
             COMPONENT ripariumctl)
     install(DIRECTORY "${CMAKE_SOURCE_DIR}/resources/examples" DESTINATION "${CMAKE_INSTALL_DATADIR}/riparium" COMPONENT ripariumctl

@@ -247,6 +247,7 @@ class FromSource(unittest.TestCase):
 
         entry = prefix / 'share/applications/org.riparium.Riparium.desktop'
         self.assertIn(f'\nExec="{prefix}/bin/riparium" %f\n', entry.read_text())
+        self.assertEqual(list(prefix.rglob('*.service')), [])
         self.assertNotIn(str(ROOT), run('ldd', *prefix.glob('bin/riparium*')))
 
         environment = {'PATH': f'{prefix}/bin:/usr/bin', 'HOME': str(prefix.parent)}
@@ -281,6 +282,10 @@ class Files(unittest.TestCase):
             depends = run('dpkg-deb', '--field', artifact(f'{package}_*.deb'), 'Depends')
             for library in 'libssl3', 'librdkafka1', 'libcurl4', 'libarchive13':
                 self.assertIn(library, depends)
+
+    def test_the_debian_package_has_the_systemd_unit(self):
+        files = run('dpkg-deb', '--contents', artifact('ripariumctl_*.deb'))
+        self.assertIn('/usr/lib/systemd/user/riparium@.service', files)
 
     def test_debug_symbols_are_in_their_own_packages(self):
         for package in 'riparium', 'ripariumctl':
