@@ -354,10 +354,11 @@ class Container(ContainerCase):
             pathlib.Path(CTL).read_bytes().replace(f'{version}\0'.encode(), f'{other}\0'.encode())
         )
         program.chmod(0o700)
+        libraries = pathlib.Path(CTL).parents[1] / 'lib/ripariumctl'
         with self.container(RIPARIUM_TOKEN=TOKEN):
             done = subprocess.run(
                 [program, 'cluster', 'attach', CONTAINER, '--', 'true'],
-                env={**os.environ, 'RIPARIUM_TOKEN': TOKEN},
+                env={**os.environ, 'RIPARIUM_TOKEN': TOKEN, 'LD_LIBRARY_PATH': str(libraries)},
                 capture_output=True,
                 text=True,
                 timeout=60,
