@@ -14,7 +14,7 @@ function(riparium_documents component manual)
             COMPONENT ${component})
 endfunction()
 
-# Without the last property, CMake reserves room for this path with colons,
+# Without BUILD_WITH_INSTALL_RPATH, CMake reserves room for this path with colons,
 # and the loader takes an empty entry for the working directory.
 set(library_search INSTALL_RPATH "$ORIGIN/../${private_libraries}" INSTALL_RPATH_USE_LINK_PATH ON BUILD_WITH_INSTALL_RPATH ON)
 
